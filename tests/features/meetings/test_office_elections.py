@@ -19,6 +19,7 @@ from secretariat.features.meetings.rules.vote_enums import VoteProcedure
 from secretariat.features.meetings.voting.commands import StatedCandidate
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.merge.commands import MergeRecords
+from tests.helpers.assemblies.papers import read_pdf
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.holding import change_header, read_minutes
@@ -92,6 +93,17 @@ def test_reelected_officers_need_no_declaration_unless_marked_as_newcomers(club)
     )
     assert club.changes_to_declare() == [club.day]
     assert club.app.minute_book.post_meeting_tasks(club.meeting_id).deadline is not None
+
+
+@pytest.mark.parametrize("office", [Office.PRESIDENT, Office.MEMBER])
+def test_a_first_election_to_another_office_keeps_the_former_mandate(club, tmp_path, office):
+    enter_officers(club.app, ((Office.SECRETARY, club.denise),))
+    promoted = StatedCandidate(person=club.denise, offices=(office,), replaces_offices=True, is_newcomer=True)
+    club.elect(candidates=(promoted,))
+
+    assert club.officers(club.day - timedelta(days=1)) == {"Denise": "Secrétaire"}
+    club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
+    assert "Changements de fonction Mme ROY Denise" in read_pdf((tmp_path / "list.pdf").read_bytes())
 
 
 def test_member_marked_as_leaving_returns_when_the_election_is_corrected_or_removed(club):

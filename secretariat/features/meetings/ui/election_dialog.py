@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QWidget
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, document_language, pgettext
+from secretariat.core.name_matching import NameChoice
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import (
     CommitteeKind,
@@ -164,6 +165,7 @@ class _ElectionForm:
         self._position = request.position
         self._candidates = election.active_candidates if election else ()
 
+        self._substitutes = {row.name: row for row in choices.substitutes}
         self._members: dict[str, SittingMember] = {}
         for committee in reversed(choices.committees):
             for member in committee.members:
@@ -389,11 +391,16 @@ class _ElectionForm:
         self.initial_values[_name_office_field(line)] = self._propose_title(member, self._shown_committee)
 
     def _add_candidate(self, line: str) -> None:
-        field = StackedNamePicker(map(describe_person, self._choices.people))
+        names: list[NameChoice[Any]] = [describe_person(person) for person in self._choices.people]
+        names += [
+            NameChoice(row.name, row.name, f"{row.name} — {row.organisation}", aliases=(row.organisation,))
+            for row in self._substitutes.values()
+        ]
+        field = StackedNamePicker(names)
         field.lists_on_click = True
         field.textChanged.connect(lambda _text: self.show_fields())
         self._people[line] = field
-        self._form.add(_name_person_field(line), _("Candidate"), field, 3, check=announce_new_person)
+        self._form.add(_name_person_field(line), _("Candidate"), field, 3, check=self._announce_new_person)
         self._move_down_on_enter(line, _name_person_field)
 
         results = [
@@ -402,6 +409,9 @@ class _ElectionForm:
             (_Result.NOT_ELECTED, _("Not elected")),
         ]
         self._add_result_fields(line, results)
+
+    def _announce_new_person(self, person: CommitteePersonChoice | str) -> tuple[str, str] | None:
+        return None if person in self._substitutes else announce_new_person(person)
 
     def _add_result_fields(self, line: str, results: list[tuple[_Result, str]]) -> None:
         self._offices[line] = OfficeField()
@@ -739,7 +749,8 @@ class _ElectionForm:
             replaces_offices=member is not None and not keeps_office,
         )
         if isinstance(person, str):
-            return candidate
+            substitute = self._substitutes.get(person)
+            return replace(candidate, organisation_id=substitute.organisation_id if substitute else None)
 
         # Once recorded, a newcomer is no longer listed among those in office before the meeting.
         was_newcomer = any(row.is_newcomer and row.person_id == person.person_id for row in self._candidates)

@@ -60,6 +60,14 @@ class ElectableCommittee(Struct, frozen=True, kw_only=True):
     has_history: bool  # false: the outgoing members may never have been entered
 
 
+class Substitute(Struct, frozen=True, kw_only=True):
+    """A person who came to a meeting for an organisation, and who is not in the directory."""
+
+    name: str
+    organisation_id: int
+    organisation: str
+
+
 class ElectionChoices(Struct, frozen=True, kw_only=True):
     """Hold the election to correct, if any, as stored and as typed, and the committees, likeliest first."""
 
@@ -73,6 +81,7 @@ class ElectionChoices(Struct, frozen=True, kw_only=True):
     typed: RecordElection | None
     committees: tuple[ElectableCommittee, ...]
     people: tuple[CommitteePersonChoice, ...]
+    substitutes: tuple[Substitute, ...]
 
 
 class ElectedBoard(Struct, frozen=True, kw_only=True):

@@ -7,20 +7,28 @@ from PySide6.QtWidgets import QAbstractButton
 
 from secretariat import bootstrap
 from secretariat.core.routes import CommitteesRoute
+from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.committees.ui.shared.board_dialog import BoardDialog
+from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.rules.vote_keys import build_election_key
 from secretariat.features.meetings.ui.ballot_dialog import BallotDialog
 from secretariat.features.meetings.ui.elected_board_dialog import ElectedBoardDialog
+from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.members.models import Category
 from secretariat.shell.ui.main_window import MainWindow
 from tests.helpers.services.board_entry import enter_officers
+from tests.helpers.services.meetings_sample import COMPANIES, add_company
 from tests.helpers.services.office_elections import Club
 from tests.helpers.ui.counting_user import CountingUser
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.minutes_editor_steps import submit_fact_dialog
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import open_on_blank_page, settle
@@ -124,6 +132,55 @@ def test_the_table_shows_the_board_of_the_date_that_is_typed(window, club, secre
 
     assert table.form.value(f"office_of_{club.alice}") == "Présidente"
     table.reject()
+
+
+def test_an_officer_keeps_her_office_when_the_date_passes_through_the_time_of_her_predecessor(window, club, secretary):
+    enter_board(club)
+    club.elect((Office.PRESIDENT, club.denise))
+    table = open_table(window, secretary)
+
+    for text in ("01/01/20", str(club.app.today.year + 1)[2:]):  # Half typed, the year is 2020.
+        secretary.user.type(text)
+        secretary.user.wait(600)
+
+    assert table.form.value(f"office_of_{club.denise}") == "Présidente"
+    assert table.form.value(f"seat_of_{club.denise}") is Seat.BOTH
+    table.reject()
+
+
+def test_a_colleague_who_came_for_a_company_is_elected_for_it(window, home, secretary):
+    app = bootstrap.new_association(home / "network.secretariat", window.settings)
+    app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+    with app.store.write("Categories") as unit:
+        unit.add(Category(id=COMPANIES, name="Entreprises"))
+    company_id = add_company(app, "Abeille Data", ("Madame", "Claire", "Aubert"))
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
+    app.meetings.record_presence(
+        RecordPresence(
+            meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=company_id, organisation="Sophie Petit"
+        )
+    )
+    app.close_without_backup()
+    open_on_blank_page(window, str(home / "network.secretariat"))
+    app = window.context.opened
+    window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
+    settle(window)
+    page = window.findChildren(MeetingsPage)[0]
+
+    open_election_dialog(page, meeting_id)
+    settle(window)
+    picker = dialog(BallotDialog).form.fields["person_0"].control
+    picker.setText("Sophie")
+    assert picker.value() == "Sophie Petit"
+    submit_fact_dialog(lambda: settle(window))
+
+    # A correction keeps her company.
+    (election,) = app.voting.elections(meeting_id)
+    open_election_dialog(page, meeting_id, build_election_key(election.id))
+    submit_fact_dialog(lambda: settle(window))
+
+    assert "Sophie Petit (Abeille Data)" in app.minutes.election_statements(meeting_id)[election.id]
+    assert {row.organisation_id for row in app.committees.mandates() if row.person == "Sophie Petit"} == {company_id}
 
 
 def elect_denise(window: MainWindow, club: Club, secretary: CountingUser, office: str) -> ElectedBoardDialog:

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Sequence
 from datetime import date
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
+from secretariat.core.text_normalization import name_key
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
@@ -15,8 +18,9 @@ from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries.mandates import has_mandates, load_mandate_rows
 from secretariat.features.committees.queries.person_choices import load_person_choices
+from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import GOVERNING_KINDS, CommitteeKind
-from secretariat.features.meetings.models.meetings import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models.meetings import Attendance, Meeting, MeetingAgendaItem
 from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_minutes_record
 from secretariat.features.meetings.rules.agenda_titles import (
@@ -24,14 +28,18 @@ from secretariat.features.meetings.rules.agenda_titles import (
     is_office_election_title,
     mentions_board,
 )
+from secretariat.features.meetings.rules.states import ATTENDING_STATUSES
 from secretariat.features.meetings.rules.vote_enums import ElectionKind
 from secretariat.features.meetings.rules.vote_keys import build_election_key
-from secretariat.features.meetings.voting.choices import ElectableCommittee, ElectionChoices
+from secretariat.features.meetings.voting.choices import ElectableCommittee, ElectionChoices, Substitute
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.sitting_members import load_sitting_members
 from secretariat.features.meetings.voting.queries.typed_elections import load_election_command
 from secretariat.features.meetings.voting.queries.vote_choices import load_vote_context
 from secretariat.features.meetings.voting.rows import SittingMember
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members.rules.name_parsing import split_full_name
 
 
 def load_election_choices(
@@ -90,7 +98,29 @@ def load_election_choices(
             for committee in committees
         ),
         people=tuple(sorted(people, key=lambda person: person.person_id not in sitting_ids)),
+        substitutes=_load_substitutes(session, meeting_id, people),
     )
+
+
+def _load_substitutes(
+    session: Session, meeting_id: int, people: Sequence[CommitteePersonChoice]
+) -> tuple[Substitute, ...]:
+    """Load those who came for exactly one organisation, and are not among ``people``."""
+    query = (
+        select(Attendance.organisation, Party.id, Party.name)
+        .join(Party, Party.id == Attendance.party_id)
+        .where(Attendance.meeting_id == meeting_id, Attendance.presence.in_(ATTENDING_STATUSES))
+        .where(Party.kind == PartyKind.ORGANISATION, Attendance.organisation != "")
+    )
+    known_keys = {name_key(person.name) for person in people}
+    substitutes = []
+    for name, organisation_id, organisation in session.execute(query):
+        parts = split_full_name(name)  # A civility may have been typed with the name.
+        if known_keys.isdisjoint((name_key(name), name_key(f"{parts.first_name} {parts.last_name}"))):
+            substitutes.append(Substitute(name=name, organisation_id=organisation_id, organisation=organisation))
+
+    counts = Counter(name_key(row.name) for row in substitutes)
+    return tuple(row for row in substitutes if counts[name_key(row.name)] == 1)
 
 
 def _load_outgoing_members(session: Session, committee: Committee, day: date) -> tuple[SittingMember, ...]:

@@ -49,7 +49,7 @@ from secretariat.features.meetings.voting.service.resolution_records import (
     delete_placeholder_resolutions,
 )
 from secretariat.features.meetings.voting.vote_positions import place_vote, release_vote
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.rules.members import Gender, infer_gender
 
 OVERRULED_KEY = "keeps_named"  # of ``Election.stated``: the user kept winners that the scores contradict
@@ -244,7 +244,7 @@ def _save_candidates(unit: WriteUnit, election: Election, command: RecordElectio
     former = election_queries.load_candidates(unit.session, election.id)
     records = []
     for position, typed in enumerate(command.candidates):
-        person = _get_or_add_person(unit, typed)
+        person = _get_or_add_person(unit, typed, election)
         record = next((row for row in former if row.person_id == person.id), None)
         record = record or Candidate(election_id=election.id, person_id=person.id)
         if record.organisation_id != typed.organisation_id:
@@ -270,8 +270,17 @@ def _save_candidates(unit: WriteUnit, election: Election, command: RecordElectio
     return records
 
 
-def _get_or_add_person(unit: WriteUnit, typed: StatedCandidate) -> Party:
-    return add_person_by_name(unit, typed.person) if isinstance(typed.person, str) else unit.get(Party, typed.person)
+def _get_or_add_person(unit: WriteUnit, typed: StatedCandidate, election: Election) -> Party:
+    """Return a candidate's record. Somebody new who stands for an organisation becomes its contact, without a role."""
+    if not isinstance(typed.person, str):
+        return unit.get(Party, typed.person)
+
+    person = add_person_by_name(unit, typed.person)
+    if typed.organisation_id is not None:
+        position = len(load_records_by(unit.session, Contact.organisation_id, typed.organisation_id))
+        since = min(unit.get(Meeting, election.meeting_id).held_on, unit.now.date())
+        unit.add(Contact(organisation_id=typed.organisation_id, person_id=person.id, position=position, since=since))
+    return person
 
 
 def _set_person(unit: WriteUnit, record: Candidate, person: Party, typed: StatedCandidate) -> None:
@@ -362,6 +371,9 @@ def _save_offices(
             won = set(typed.offices) - {MandateFunction.MEMBER}
             has_same_offices = won <= set(member.offices) and custom_title in ("", member.title)
             record.is_reelected = has_same_offices and not typed.is_newcomer
+            # A first election to another office says nothing about the one that she held until then.
+            gives_up_office = typed.replaces_offices and bool(set(member.offices) - won - {MandateFunction.MEMBER})
+            record.is_newcomer = typed.is_newcomer and has_same_offices and not gives_up_office
 
     presidents = [record for record in records if keeps_seat(record) and PRESIDENCY.intersection(record.offices)]
     if len(presidents) > 1 and any(
