@@ -56,7 +56,7 @@ def test_the_minutes_say_who_leaves_the_bureau_when_the_board_is_elected_with_it
 
     club.elect((Office.PRESIDENT, club.denise), committee_id=CommitteeKind.BOARD)
 
-    assert "Alice Zola quitte le bureau" in club.statement()
+    assert "Alice Zola (présidente) quitte le bureau" in club.statement()
 
 
 def test_a_shared_office_has_two_holders_who_both_sign(club):

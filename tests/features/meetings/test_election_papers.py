@@ -48,7 +48,7 @@ def test_seven_elected_people_are_listed_apart_from_those_who_leave(club):
 
     paragraphs = read_word_paragraphs(club, meeting_id)
     assert "Camille Morel à la trésorerie" in paragraphs
-    assert "M. Bruno Caron quitte ses fonctions." in paragraphs
+    assert "M. Bruno Caron (trésorier et secrétaire) quitte ses fonctions." in paragraphs
 
     _guide, minutes, extract, _officers = club.app.minute_book.build_filing_pack(meeting_id).files
     for _name, pdf in (minutes, extract):
@@ -58,7 +58,8 @@ def test_seven_elected_people_are_listed_apart_from_those_who_leave(club):
 def test_six_elected_people_are_named_in_one_sentence(club):
     renew_board(club, 6)
     assert club.statement().endswith(
-        "Paul Huetc et Paul Huetd au conseil d’administration. M. Bruno Caron quitte ses fonctions."
+        "Paul Huetc et Paul Huetd au conseil d’administration. "
+        "M. Bruno Caron (trésorier et secrétaire) quitte ses fonctions."
     )
 
 

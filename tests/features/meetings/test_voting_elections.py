@@ -321,7 +321,7 @@ def test_an_officer_who_stays_on_the_board_only_leaves_the_bureau(app: Applicati
     add_election(board, is_held=True, seats=1, candidates=(president,), leaving_ids=frozenset([board.people["Alix"]]))
 
     text = read_minutes(app, board.meeting)
-    assert "Mme Alix Renard quitte le bureau." in text
+    assert "Mme Alix Renard (présidente) quitte le bureau." in text
     assert "quitte ses fonctions" not in text
 
 

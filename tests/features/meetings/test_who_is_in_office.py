@@ -156,7 +156,7 @@ class TestUnrenewedTerms:
             staying_ids=frozenset({club.alice, club.denise, club.etienne}),
         )
 
-        assert club.statement().endswith(". M. Bruno Caron quitte ses fonctions.")
+        assert club.statement().endswith(". M. Bruno Caron (trésorier) quitte ses fonctions.")
         assert read_change(club)["outgoing"] == {"Bruno"}
         assert club.seats(kind) == ["Alice", "Camille", "Denise", "Étienne"]
 
@@ -164,7 +164,10 @@ class TestUnrenewedTerms:
         elect_first_board(club, days_late, committee_id=kind)
         club.let_undecided_go(elect(club, {club.alice: Office.PRESIDENT}, committee_id=kind))
 
-        assert "M. Étienne Abeille, M. Bruno Caron et Mme Denise Roy quittent leurs fonctions." in club.statement()
+        assert (
+            "M. Étienne Abeille (secrétaire), M. Bruno Caron (trésorier) et Mme Denise Roy quittent leurs fonctions."
+            in club.statement()
+        )
         assert read_change(club) == {"outgoing": {"Bruno", "Denise", "Étienne"}, "unchanged": {"Alice"}}
 
     def test_somebody_may_stay_while_all_the_others_are_re_elected(self, club, days_late, kind):
@@ -193,7 +196,7 @@ def test_the_minutes_name_who_leaves_a_board_that_was_typed_afterwards(club, day
 
     club.let_undecided_go(election_id)
 
-    assert "M. Bruno Caron quitte ses fonctions." in club.statement()
+    assert "M. Bruno Caron (trésorier) quitte ses fonctions." in club.statement()
     assert read_change(club)["outgoing"] == {"Bruno"}
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -11,7 +11,7 @@ from secretariat.core.i18n import _, document_language, ngettext
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.board_rules import Seat
+from secretariat.features.committees.board_rules import Seat, SeatOutcome
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries.mandates import find_committee_by_kind, load_mandate_rows
 from secretariat.features.committees.rules import (
@@ -151,12 +151,13 @@ def load_departures(session: Session, election: Election) -> str:
             if mandate.committee_kind is CommitteeKind.BOARD and mandate.is_in_office_after(day):
                 board_member_ids.add(mandate.person_id)
 
+    titles = _load_lost_titles(session, outcomes)
     sentences = []
-    if names := _load_names(session, election, leaving_ids - board_member_ids):
+    if names := _load_names(session, election, leaving_ids - board_member_ids, titles):
         sentences.append(
             ngettext("{names} leaves office.", "{names} leave office.", len(names), names=format_list(names))
         )
-    if names := _load_names(session, election, leaving_ids & board_member_ids):
+    if names := _load_names(session, election, leaving_ids & board_member_ids, titles):
         sentences.append(
             ngettext(
                 "{names} leaves the executive committee.",
@@ -165,20 +166,30 @@ def load_departures(session: Session, election: Election) -> str:
                 names=format_list(names),
             )
         )
-    for outcome in outcomes:
-        offices = [office for office in outcome.lost_offices if office is not MandateFunction.MEMBER]
-        if offices and outcome.person_id not in leaving_ids:
-            civility = session.get_one(Party, outcome.person_id).civility
-            of_office = prefix_with_of(neutralise_title(format_offices_title(offices, civility), civility).lower())
-            (name,) = _load_names(session, election, {outcome.person_id})
-            sentences.append(_("{name} leaves the office {of_office}.", name=name, of_office=of_office))
+    for person_id, title in titles.items():
+        if person_id not in leaving_ids:
+            (name,) = _load_names(session, election, {person_id}, {})
+            sentences.append(_("{name} leaves the office {of_office}.", name=name, of_office=prefix_with_of(title)))
     return " ".join(sentences)
 
 
-def _load_names(session: Session, election: Election, person_ids: set[int]) -> list[str]:
+def _load_lost_titles(session: Session, outcomes: Iterable[SeatOutcome]) -> dict[int, str]:
+    """Load by person id the offices that an election takes away, such as « trésorière »."""
+    titles = {}
+    for outcome in outcomes:
+        if offices := [office for office in outcome.lost_offices if office is not MandateFunction.MEMBER]:
+            civility = session.get_one(Party, outcome.person_id).civility
+            titles[outcome.person_id] = neutralise_title(format_offices_title(offices, civility), civility).lower()
+    return titles
+
+
+def _load_names(session: Session, election: Election, person_ids: set[int], titles: Mapping[int, str]) -> list[str]:
     names = load_stored_names(session, election.meeting_id, person_ids)
-    people = session.scalars(select(Party).where(Party.id.in_(person_ids)).order_by(Party.sort_key))
-    return [build_formatted_name(names.get(person.id, person.name), person.civility).text for person in people]
+    texts = []
+    for person in session.scalars(select(Party).where(Party.id.in_(person_ids)).order_by(Party.sort_key)):
+        name = build_formatted_name(names.get(person.id, person.name), person.civility).text
+        texts.append(f"{name} ({titles[person.id]})" if person.id in titles else name)
+    return texts
 
 
 def _load_winners(
