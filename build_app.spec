@@ -96,7 +96,6 @@ analysis = Analysis(
         "sqlalchemy.dialects.mssql",
         "alembic.testing",
         "sqlalchemy.testing",
-        "reportlab.graphics",
         "lxml.objectify",
         "lxml.html",
         "lxml.isoschematron",

@@ -90,7 +90,7 @@ def _write_report_with_photo(app: Application, folder: Path) -> None:
     from PIL import Image
 
     Image.new("RGB", (900, 600), "teal").save(photo := folder / "photo.png")
-    app.annual_report.set_photo_caption(app.annual_report.add_photo(app.today.year, "president", photo), "Le salon")
+    app.annual_report.set_cover(app.today.year, photo)
     app.annual_report.write_pdf(app.annual_report.report(app.today.year), folder / "report.pdf")
 
 

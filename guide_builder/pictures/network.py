@@ -2,6 +2,11 @@
 
 from __future__ import annotations
 
+from contextlib import closing
+
+import pypdfium2
+from PIL import Image, ImageQt
+
 from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.routes import CommitteeRoute, YearReportRoute
 from secretariat.features.charters.routes import ChartersRoute
@@ -17,6 +22,21 @@ _WIDE = (1366, 720)  # a narrower window hides the panel beside the list
 def activity_report(scene: Scene) -> Subject:
     scene.go_to(YearReportRoute())
     return scene.page
+
+
+@picture("rapport-imprime", on="cluster")
+def printed_activity_report(scene: Scene) -> Subject:
+    """Lay side by side the cover, the key figures and a page of charts."""
+    scene.go_to(YearReportRoute())
+    scene.click("PDF")
+    with closing(pypdfium2.PdfDocument(scene.get_previewed_pdf())) as document:
+        pages = [document[index].render(scale=0.85).to_pil() for index in (0, 1, len(document) - 2)]
+
+    width, height = pages[0].size
+    sheet = Image.new("RGB", (3 * width + 4, height), "silver")
+    for index, page in enumerate(pages):
+        sheet.paste(page, (index * (width + 2), 0))
+    return ImageQt.toqpixmap(sheet)
 
 
 @picture("commissions", on="cluster")

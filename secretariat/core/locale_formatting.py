@@ -120,6 +120,11 @@ def format_short_day_month(date: date, today: date | None = None) -> str:
     return text if today is None or today.year == date.year else f"{text}{NO_BREAK}{date.year % 100:02d}"
 
 
+def format_short_month(month: int) -> str:
+    """Return the abbreviated name of a month from 1 to 12, such as « sept. »."""
+    return _get_name(_SHORT_MONTHS, month - 1)
+
+
 def format_year_containing(day: date, start_month: int) -> str:
     """Name the year that contains a day and begins in ``start_month``: « 2026 » or « 2026-2027 »."""
     first = day.year - 1 if day.month < start_month else day.year

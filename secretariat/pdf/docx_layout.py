@@ -2,33 +2,29 @@
 
 from __future__ import annotations
 
-import io
 import math
+import os
 import re
 from collections.abc import Mapping, Sequence
 from itertools import groupby
-from typing import Any, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import docx
-from docx.document import Document
 from docx.enum.style import WD_STYLE_TYPE
 from docx.enum.text import WD_ALIGN_PARAGRAPH, WD_LINE_SPACING, WD_TAB_ALIGNMENT
 from docx.opc.constants import RELATIONSHIP_TYPE
-from docx.oxml import parse_xml
-from docx.oxml.ns import nsdecls, qn
+from docx.oxml.ns import qn
 from docx.section import _Footer, _Header
-from docx.shared import Mm, Pt, RGBColor
-from docx.table import Table, _Cell
+from docx.shared import Mm, Pt
 from docx.text.paragraph import Paragraph
-from docx.text.run import Run
-from PIL import Image
 
+from secretariat.core.atomic_write import write_atomically
 from secretariat.core.clock import read_system_time
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.rich_text import (
     BULLET,
-    LINE_BREAK,
     MAX_LIST_DEPTH,
     MarkdownLine,
     MarkdownRun,
@@ -40,13 +36,28 @@ from secretariat.core.rich_text import (
     join_run_texts,
     parse_markdown,
 )
+from secretariat.core.text_pictures import PictureWidth, fit_picture
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.colours import choose_dark_colour, choose_fill_colours
+from secretariat.pdf.docx_elements import (
+    NOT_XML,
+    add_grid,
+    add_picture,
+    add_rule,
+    add_text,
+    parse_element,
+    rule_cell,
+    set_spacer,
+    set_widths,
+    shade_cell,
+    to_rgb,
+)
 from secretariat.pdf.image_reduction import LOGO_LIMITS, SIGNATURE_LIMITS, reduce_stored_image
 from secretariat.pdf.image_sanitizing import measure_picture
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, build_logo_initials
 from secretariat.pdf.logo_colours import is_pale_logo
-from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN, fit_printed_picture
+from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.styles import (
     BORDER,
@@ -60,7 +71,6 @@ from secretariat.pdf.styles import (
 )
 
 _FONT = "Arial"  # the closest to the PDFs' Inter among the fonts that every computer has
-_NOT_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
 _LIST_INDENT = 6.0
 _EMBLEM_SIDE = 11.0
 _SIGNATURES_PER_ROW = 3
@@ -97,7 +107,7 @@ _STYLES = {
 class DocxLayout:
     """Fill an A4 document that starts with a letterhead, and has running heads and numbered footers."""
 
-    def __init__(self, head: Letterhead, title: str, mark: str) -> None:
+    def __init__(self, head: Letterhead, title: str, mark: str, *, letterhead_scale: float = 1.0) -> None:
         self.file = docx.Document()
         self._lists: dict[int, tuple[int, int]] = {}  # depth: (Word's list identifier, next number)
         self._define_styles()
@@ -114,21 +124,29 @@ class DocxLayout:
         section.footer_distance = Mm(8)
 
         section.different_first_page_header_footer = True
-        _add_letterhead(section.first_page_header, head)
+        _add_letterhead(section.first_page_header, head, letterhead_scale)
         running_head = section.header.paragraphs[0]
-        _add_rule(running_head, "bottom")
-        _add_text(running_head, head.name, is_bold=True)
-        _add_text(running_head, f"\t{title}")
+        add_rule(running_head, "bottom")
+        add_text(running_head, head.name, is_bold=True)
+        add_text(running_head, f"\t{title}")
         for footer in (section.first_page_footer, section.footer):
             _fill_footer(footer, head, mark)
+
+    def save(self, target: Target) -> None:
+        """Write to a path, atomically, or to a binary file. Raises ``InfrastructureError`` on a disk error."""
+        if isinstance(target, (str, os.PathLike)):
+            with write_atomically(Path(target)) as partial:
+                self.file.save(str(partial))
+        else:
+            self.file.save(target)
 
     def add_title(self, title: str, lines: Sequence[str]) -> None:
         """Add the title and the lines of details under it."""
         paragraph = self.file.add_paragraph(style="Title")
-        _add_text(paragraph, title)
+        add_text(paragraph, title)
         for line in lines:
             paragraph = self.file.add_paragraph(style="Subtitle")
-            _add_text(paragraph, line)
+            add_text(paragraph, line)
         paragraph.paragraph_format.space_after = Mm(4.8)
 
     def add_markdown(self, text: str, images: Mapping[str, bytes]) -> None:
@@ -154,9 +172,9 @@ class DocxLayout:
         if hour and line.number is None:  # the time hangs in the margin
             paragraph.paragraph_format.first_line_indent = Mm(-14)
             paragraph.paragraph_format.tab_stops.add_tab_stop(Mm(0))
-            _add_text(paragraph, f"{hour}\t", size=8.0).bold = False
+            add_text(paragraph, f"{hour}\t", size=8.0).bold = False
         elif hour:
-            _add_text(paragraph, f"{hour} ", size=8.0).bold = False
+            add_text(paragraph, f"{hour} ", size=8.0).bold = False
         _add_runs(paragraph, line.runs)
 
     def add_columns(self, rows: Sequence[Sequence[str]], widths: Sequence[float]) -> None:
@@ -165,7 +183,7 @@ class DocxLayout:
             return
 
         text_style = self.file.styles["Table Text"].style_id
-        for row, texts in zip(_add_grid(self.file, len(rows), widths).rows, rows, strict=True):
+        for row, texts in zip(add_grid(self.file, len(rows), widths).rows, rows, strict=True):
             for cell, text in zip(row.cells, texts, strict=False):
                 paragraph = cell.paragraphs[0]
                 paragraph._p.style = text_style
@@ -173,7 +191,7 @@ class DocxLayout:
                 for line in parse_markdown(text):
                     if isinstance(line, MarkdownLine):
                         _add_runs(paragraph, line.runs)
-        _set_spacer(self.file.add_paragraph(), 0.5)  # Word joins tables that touch
+        set_spacer(self.file.add_paragraph(), 0.5)  # Word joins tables that touch
 
     def add_signatures(self, people: Sequence[DocumentSignatory]) -> None:
         """Add signatories three per row, on the same page as the last paragraph."""
@@ -184,18 +202,18 @@ class DocxLayout:
         # A lone signatory goes in the right-hand column.
         count = min(_SIGNATURES_PER_ROW, len(people))
         widths = [100.0, TEXT_WIDTH - 100.0] if count == 1 else [TEXT_WIDTH / count] * count
-        table = _add_grid(self.file, math.ceil(len(people) / count), widths)
+        table = add_grid(self.file, math.ceil(len(people) / count), widths)
 
         for rank, person in enumerate(people):
             cell = table.cell(rank // count, 1 if count == 1 else rank % count)
             names = cell.paragraphs[0]
             names.paragraph_format.space_before = Mm(4.5)
-            _add_text(names, f"{person.role}\n" if person.role else "")
-            _add_text(names, person.name, is_bold=True)
+            add_text(names, f"{person.role}\n" if person.role else "")
+            add_text(names, person.name, is_bold=True)
             if person.image:
                 alternative = _("Signature of {name}", name=person.name or person.role)
                 signature = reduce_stored_image(person.image, SIGNATURE_LIMITS)
-                _add_picture(cell.add_paragraph(), signature, 40.0, 16.0, alternative)
+                add_picture(cell.add_paragraph(), signature, 40.0, 16.0, alternative)
             else:
                 names.paragraph_format.space_after = Mm(20)
 
@@ -209,7 +227,7 @@ class DocxLayout:
 
         styles.add_style("Table Text", WD_STYLE_TYPE.PARAGRAPH, builtin=False).base_style = styles["Normal"]
         link = styles.add_style("Hyperlink", WD_STYLE_TYPE.CHARACTER, builtin=True).font
-        link.color.rgb = _to_rgb(INK)
+        link.color.rgb = to_rgb(INK)
         link.underline = True
 
         for name, (size, pitch, before, is_bold) in _STYLES.items():
@@ -218,7 +236,7 @@ class DocxLayout:
                 unwanted.getparent().remove(unwanted)
             style.font.size = Pt(size)
             style.font.bold = is_bold
-            style.font.color.rgb = _to_rgb(INK)
+            style.font.color.rgb = to_rgb(INK)
 
             layout = style.paragraph_format
             layout.space_before = Mm(before)
@@ -233,7 +251,7 @@ class DocxLayout:
     def _set_properties(self, head: Letterhead, title: str) -> None:
         """Replace what the library's template says about itself."""
         properties = self.file.core_properties
-        properties.title, properties.author = (_NOT_XML.sub("", text)[:255] for text in (title, head.name))
+        properties.title, properties.author = (NOT_XML.sub("", text)[:255] for text in (title, head.name))
         properties.comments = ""
         properties.language = "fr-FR"
         properties.created = properties.modified = read_system_time()
@@ -260,7 +278,7 @@ class DocxLayout:
                 "</w:lvl>"
             )
 
-        definition = _parse(f'<w:abstractNum w:abstractNumId="{identifier}">{levels}</w:abstractNum>')
+        definition = parse_element(f'<w:abstractNum w:abstractNumId="{identifier}">{levels}</w:abstractNum>')
         numbering.xpath("w:abstractNum")[-1].addnext(definition)
         return int(numbering.add_num(identifier).numId)
 
@@ -286,22 +304,13 @@ class DocxLayout:
         return paragraph
 
     def _add_figure(self, content: bytes, run: MarkdownRun) -> None:
-        caption = "" if run.width else run.text
-        paragraph = self.file.add_paragraph(style="Body Text")
-        if not run.width:
-            paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
-        paragraph.paragraph_format.keep_with_next = bool(caption)
-        width, height = fit_printed_picture(run, measure_picture(content))
-        _add_picture(paragraph, content, width, height, run.text)
-        if caption:
-            paragraph = self.file.add_paragraph(style="Caption")
-            paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
-            _add_text(paragraph, caption)
+        width, height = fit_picture(run.width or PictureWidth.FULL, measure_picture(content), TEXT_WIDTH)
+        add_picture(self.file.add_paragraph(style="Body Text"), content, width, height, run.text)
 
     def _add_table(self, source: MarkdownTable) -> None:
         weights = compute_column_weights(source.rows)
-        _set_spacer(self.file.add_paragraph(), 2.4).paragraph_format.keep_with_next = True
-        table = _add_grid(self.file, len(source.rows), [TEXT_WIDTH * part / sum(weights) for part in weights], 1.2)
+        set_spacer(self.file.add_paragraph(), 2.4).paragraph_format.keep_with_next = True
+        table = add_grid(self.file, len(source.rows), [TEXT_WIDTH * part / sum(weights) for part in weights], 1.2)
         text_style = self.file.styles["Table Text"].style_id
         is_short = len(source.rows) <= _MAX_UNSPLIT_ROWS
 
@@ -309,12 +318,11 @@ class DocxLayout:
             is_header = rank == 0
             is_last = rank == len(source.rows) - 1
             if is_header:
-                row._tr.get_or_add_trPr().append(_parse("<w:tblHeader/>"))
+                row._tr.get_or_add_trPr().append(parse_element("<w:tblHeader/>"))
 
             rule_colour = BORDER if is_header else HAIRLINE
-            border = f'<w:bottom w:val="single" w:sz="4" w:color="{rule_colour[1:]}"/>'
             for cell, runs, is_right in zip(row.cells, cells, source.right, strict=True):
-                cell._tc.get_or_add_tcPr().append(_parse(f"<w:tcBorders>{border}</w:tcBorders>"))
+                rule_cell(cell, "bottom", rule_colour)
                 paragraph = cell.paragraphs[0]
                 paragraph._p.style = text_style
                 paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT if is_right else None
@@ -322,12 +330,12 @@ class DocxLayout:
                     paragraph.paragraph_format.keep_with_next = True
 
                 if is_header:
-                    _shade(cell, PANEL)
+                    shade_cell(cell, PANEL)
                     _add_runs(paragraph, tuple(run._replace(is_bold=True) for run in runs))
                 else:
                     _add_runs(paragraph, runs)
 
-        _set_spacer(self.file.add_paragraph(), 1.2)
+        set_spacer(self.file.add_paragraph(), 1.2)
 
 
 def _find_margin_time(line: MarkdownLine, text: str) -> str:
@@ -336,141 +344,63 @@ def _find_margin_time(line: MarkdownLine, text: str) -> str:
     return match["time"] if match and f"\n{match[0]}" in f"\n{text}" else ""
 
 
-def _parse(xml: str) -> Any:
-    return parse_xml(re.sub(r"^<[\w:]+", rf"\g<0> {nsdecls('w')}", xml))
-
-
-def _to_rgb(colour: str) -> RGBColor:
-    return RGBColor.from_string(colour[1:].upper())
-
-
-def _add_text(
-    paragraph: Paragraph, text: str, *, is_bold: bool = False, size: float | None = None, colour: str = ""
-) -> Run:
-    run = paragraph.add_run(_NOT_XML.sub("", text).replace(LINE_BREAK, "\n"))
-    if is_bold:
-        run.bold = True
-    if size is not None:
-        run.font.size = Pt(size)
-    if colour:
-        run.font.color.rgb = _to_rgb(colour)
-    return run
-
-
 def _add_runs(paragraph: Paragraph, runs: Runs) -> None:
     for link, group in groupby(runs, key=lambda run: run.link):
         linked = tuple(group)
         parent = paragraph._p
         if link:
-            parent = _parse("<w:hyperlink/>")
+            parent = parse_element("<w:hyperlink/>")
             parent.set(qn("r:id"), paragraph.part.relate_to(link, RELATIONSHIP_TYPE.HYPERLINK, is_external=True))
             paragraph._p.append(parent)
 
         for source in linked:
-            run = _add_text(paragraph, get_shown_text(source), is_bold=source.is_bold)
+            run = add_text(paragraph, get_shown_text(source), is_bold=source.is_bold)
             if source.is_italic:
                 run.italic = True
             if link:
                 run.style = "Hyperlink"
                 parent.append(run._r)
         if link:
-            _add_text(paragraph, format_printed_address(join_run_texts(linked), link))
+            add_text(paragraph, format_printed_address(join_run_texts(linked), link))
 
 
-def _add_picture(paragraph: Paragraph, content: bytes, max_width: float, max_height: float, alternative: str) -> float:
-    """Add a picture as large as fits a box in mm, and return its width."""
-    with Image.open(io.BytesIO(content), formats=("PNG", "JPEG")) as picture:
-        width = min(max_width, max_height * picture.width / picture.height)
-        height = width * picture.height / picture.width
-        file = io.BytesIO(content)
-        if picture.format == "JPEG" and content[6:10] != b"JFIF":  # python-docx misreads other kinds of JPEG
-            file = io.BytesIO()
-            picture.convert("RGB").save(file, "JPEG", quality=90)
-
-    shape = paragraph.add_run().add_picture(file, Mm(width), Mm(height))
-    shape._inline.attrib.update({f"dist{side}": "0" for side in "TBLR"})  # or LibreOffice adds a margin
-    shape._inline.docPr.set("descr", _NOT_XML.sub("", alternative))
-    return width
-
-
-def _add_grid(container: Document | _Header, row_count: int, widths: Sequence[float], padding: float = 0.0) -> Table:
-    """Add a table without borders whose rows are not split between pages. Lengths are in mm."""
-    if isinstance(container, Document):
-        table = container.add_table(row_count, len(widths))
-    else:  # a header needs the table's width
-        table = container.add_table(row_count, len(widths), Mm(TEXT_WIDTH))
-    table.autofit = False
-
-    sides = "".join(
-        f'<w:{side} w:w="{Mm(padding).twips}" w:type="dxa"/>' for side in ("top", "left", "bottom", "right")
-    )
-    table._tbl.tblPr.find(qn("w:tblLayout")).addnext(_parse(f"<w:tblCellMar>{sides}</w:tblCellMar>"))
-    _set_widths(table, widths)
-    for row in table.rows:
-        row._tr.get_or_add_trPr().append(_parse("<w:cantSplit/>"))
-    return table
-
-
-def _set_widths(table: Table, widths: Sequence[float]) -> None:
-    for column, width in zip(table.columns, widths, strict=True):
-        column.width = Mm(width)
-    for row in table.rows:
-        for cell, width in zip(row.cells, widths, strict=True):
-            cell.width = Mm(width)
-
-
-def _shade(cell: _Cell, colour: str) -> None:
-    cell._tc.get_or_add_tcPr().append(_parse(f'<w:shd w:val="clear" w:color="auto" w:fill="{colour[1:]}"/>'))
-
-
-def _set_spacer(paragraph: Paragraph, height: float) -> Paragraph:
-    """Give an empty paragraph an exact height in mm. Word tables have no margins above and below."""
-    paragraph.paragraph_format.line_spacing = Mm(height)
-    paragraph.paragraph_format.line_spacing_rule = WD_LINE_SPACING.EXACTLY
-    return paragraph
-
-
-def _add_rule(paragraph: Paragraph, side: str, colour: str = HAIRLINE, *, weight: float = 0.5) -> None:
-    border = f'<w:{side} w:val="single" w:sz="{weight * 8:.0f}" w:space="5" w:color="{colour[1:]}"/>'
-    paragraph._p.get_or_add_pPr().append(_parse(f"<w:pBdr>{border}</w:pBdr>"))
-
-
-def _add_letterhead(header: _Header, head: Letterhead) -> None:
-    table = _add_grid(header, 1, (_EMBLEM_SIDE, TEXT_WIDTH - _EMBLEM_SIDE))
+def _add_letterhead(header: _Header, head: Letterhead, scale: float) -> None:
+    side = _EMBLEM_SIDE * scale
+    table = add_grid(header, 1, (side, TEXT_WIDTH - side))
     emblem, names = table.rows[0].cells
 
-    width = _EMBLEM_SIDE
+    width = side
     paragraph = emblem.paragraphs[0]
     if head.logo:
         alternative = _("Logo of {name}", name=head.name)
         logo = reduce_stored_image(head.logo, LOGO_LIMITS)
-        width = _add_picture(paragraph, logo, _EMBLEM_SIDE * MAX_LOGO_ASPECT_RATIO, _EMBLEM_SIDE, alternative)
+        width = add_picture(paragraph, logo, side * MAX_LOGO_ASPECT_RATIO, side, alternative)
         if is_pale_logo(head.logo):
-            _shade(emblem, choose_dark_colour(head.accent))
+            shade_cell(emblem, choose_dark_colour(head.accent))
     else:
         fill, ink = choose_fill_colours(head.accent)
-        _shade(emblem, fill)
+        shade_cell(emblem, fill)
         paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
-        paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(1.8)
-        _add_text(paragraph, build_logo_initials(head.name), is_bold=True, size=14.0, colour=ink)
-    _set_widths(table, (width, TEXT_WIDTH - width))
+        paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(1.8 * scale)
+        add_text(paragraph, build_logo_initials(head.name), is_bold=True, size=14.0 * scale, colour=ink)
+    set_widths(table, (width, TEXT_WIDTH - width))
 
     name = names.paragraphs[0]
     details = names.add_paragraph(style="Header")
     name.paragraph_format.left_indent = details.paragraph_format.left_indent = Mm(3.5)
     name.paragraph_format.space_before = Mm(0.8)
     name.paragraph_format.tab_stops.add_tab_stop(Mm(TEXT_WIDTH - width), WD_TAB_ALIGNMENT.RIGHT)
-    _add_text(name, head.name, is_bold=True, size=12.0)
+    add_text(name, head.name, is_bold=True, size=12.0 * scale)
     if head.is_demonstration:
-        _add_text(name, "\t" + _("Demonstration").upper(), is_bold=True, size=8.5)
-    _add_text(details, join_details(head.tagline, *head.address_lines[:2]))
+        add_text(name, "\t" + _("Demonstration").upper(), is_bold=True, size=8.5)
+    add_text(details, join_details(head.tagline, *head.address_lines[:2]))
 
     spacer = header.paragraphs[0]  # a header must end with a paragraph
     if head.rule_colour:
-        _add_rule(spacer, "bottom", head.rule_colour, weight=1.5)
-        _set_spacer(spacer, 1.0).paragraph_format.space_after = Mm(9.0)
+        add_rule(spacer, "bottom", head.rule_colour, weight=1.5)
+        set_spacer(spacer, 1.0).paragraph_format.space_after = Mm(9.0)
     else:
-        _set_spacer(spacer, 12.0)
+        set_spacer(spacer, 12.0)
     table._tbl.addnext(spacer._p)
 
 
@@ -480,16 +410,16 @@ def _fill_footer(footer: _Footer, head: Letterhead, mark: str) -> None:
     second = lines[1] if len(lines) > 1 else ""
 
     paragraph = footer.paragraphs[0]
-    _add_rule(paragraph, "top")
-    _add_text(paragraph, f"{first}\t")
+    add_rule(paragraph, "top")
+    add_text(paragraph, f"{first}\t")
     for piece in re.split("(NUMPAGES|PAGE)", _("Page {page} of {count}", page="PAGE", count="NUMPAGES")):
         if piece in ("PAGE", "NUMPAGES"):
-            paragraph._p.append(_parse(f'<w:fldSimple w:instr="{piece}"><w:r><w:t>1</w:t></w:r></w:fldSimple>'))
+            paragraph._p.append(parse_element(f'<w:fldSimple w:instr="{piece}"><w:r><w:t>1</w:t></w:r></w:fldSimple>'))
         else:
-            _add_text(paragraph, piece)
+            add_text(paragraph, piece)
 
-    _add_text(paragraph, f"\n{second}", size=6.0 if len(second) > _LONG_FOOTER_LINE else None)
+    add_text(paragraph, f"\n{second}", size=6.0 if len(second) > _LONG_FOOTER_LINE else None)
     if head.is_demonstration:
-        _add_text(paragraph, "\t" + _("Demonstration: not a real document"), is_bold=True, size=6.5)
+        add_text(paragraph, "\t" + _("Demonstration: not a real document"), is_bold=True, size=6.5)
     if mark:
-        _add_text(paragraph, f"\n{mark}", size=6.5)
+        add_text(paragraph, f"\n{mark}", size=6.5)

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Mapping
-from pathlib import Path
 
 import msgspec
 
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.structs import Struct
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.letterhead import Letterhead
@@ -27,7 +24,7 @@ class WordDocument(Struct, frozen=True, kw_only=True):
 
     Attributes:
         lines: Lines of details under the title.
-        body: Markdown text, or several texts and columns. ``![caption](name)`` shows ``images[name]``, a PNG or JPEG.
+        body: Markdown text, or several texts and columns. A picture shows ``images[name]``, a PNG or JPEG.
         appendix: What follows the signatures.
         mark: Line in each footer.
     """
@@ -60,8 +57,4 @@ def write_docx(target: Target, document: WordDocument) -> None:
     add_content(document.body)
     layout.add_signatures(document.signatories)
     add_content(document.appendix)
-    if isinstance(target, (str, os.PathLike)):
-        with write_atomically(Path(target)) as partial:
-            layout.file.save(str(partial))
-    else:
-        layout.file.save(target)
+    layout.save(target)

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 MAX_IMAGE_PIXELS = 50_000_000
 """Size of a large phone photo. The limit is needed because a damaged file may claim any size."""
-_PHOTO_SIDE = 1400  # pixels; enough to print across a page
+_PHOTO_SIDE = 1400  # pixels, before cropping
 PORTRAIT_SIZE = (280, 360)
 """Pixels of a portrait: the proportions of an identity photo, at 400 dpi on a membership card."""
 _PORTRAIT_CENTRE = (0.5, 0.3)  # a face is usually above the middle
@@ -72,27 +72,21 @@ def reduce_depth(picture: Picture) -> Picture:
     return reduced
 
 
-def reduce_photo(content: bytes) -> bytes:
-    """Return a small upright JPEG of a PNG or JPEG, without its metadata. Raises ``WorkerDiedError`` if invalid."""
-    return transform_in_sandbox("secretariat.pdf.image_sanitizing:reduce_photo_in_sandbox", content)
-
-
 def crop_portrait(content: bytes) -> bytes:
-    """Reduce a photo like ``reduce_photo``, and crop it to ``PORTRAIT_SIZE``."""
+    """Return an upright JPEG of ``PORTRAIT_SIZE``, without metadata. Raises ``WorkerDiedError`` if invalid."""
     # A folder holds hundreds of portraits, and starting a process takes longer than cropping one.
-    return transform_in_sandbox(f"{__name__}:reduce_photo_in_sandbox", content, keep_alive=True, is_portrait=True)
+    return transform_in_sandbox(f"{__name__}:crop_portrait_in_sandbox", content, keep_alive=True)
 
 
-def reduce_photo_in_sandbox(content: bytes, *, is_portrait: bool = False) -> Iterator[bytes]:
-    """Yield a photo scaled down and laid on white. Runs in the sandbox, called by name."""
+def crop_portrait_in_sandbox(content: bytes) -> Iterator[bytes]:
+    """Yield a photo cropped and laid on white. Runs in the sandbox, called by name."""
     from PIL import Image, ImageOps
 
     with open_picture(content, _PHOTO_SIDE) as picture:
         upright = reduce_depth(ImageOps.exif_transpose(picture)).convert("RGBA")
 
     upright.thumbnail((_PHOTO_SIDE, _PHOTO_SIDE))
-    if is_portrait:
-        upright = ImageOps.fit(upright, PORTRAIT_SIZE, centering=_PORTRAIT_CENTRE)
+    upright = ImageOps.fit(upright, PORTRAIT_SIZE, centering=_PORTRAIT_CENTRE)
 
     photo = Image.new("RGB", upright.size, "white")
     buffer = io.BytesIO()

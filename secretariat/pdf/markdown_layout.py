@@ -18,17 +18,16 @@ from secretariat.core.rich_text import (
     iter_inline_runs,
     join_run_texts,
 )
-from secretariat.core.text_pictures import fit_picture
+from secretariat.core.text_pictures import PictureWidth, fit_picture
 from secretariat.pdf.accessibility_tags import BODY, BULLETS, ITEM, LABEL, LIST, P, StructureMark
 from secretariat.pdf.block_layout import Block, PlacedBox, PlacedPicture, PlacedText, Strip, gap
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, MARGIN, MM, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background
-from secretariat.pdf.text_wrapping import TextLine, break_lines, break_spans, to_spans
+from secretariat.pdf.text_wrapping import TextLine, break_spans, to_spans
 from secretariat.pdf.writer import EmbeddedImage, PdfWriter
 
 _HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}  # size in points, line height in mm
-_MAX_PHOTO_HEIGHT = 70.0  # mm
 _INDENT = 6.0
 _MARKER_GAP = 5.2
 _SHORT_TABLE = 45.0  # mm; a table up to this height stays on one page
@@ -39,31 +38,30 @@ MARGIN_TIME_PATTERN = re.compile(r"\[(?P<time>\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]
 
 
 def lay_out_markdown(
-    text: str, pdf: PdfWriter | None = None, images: Mapping[str, bytes] | None = None, *, left: float = MARGIN
+    text: str,
+    pdf: PdfWriter | None = None,
+    images: Mapping[str, bytes] | None = None,
+    *,
+    left: float = MARGIN,
+    is_in_chapter: bool = False,
 ) -> list[Block]:
     """Convert Markdown to layout blocks. Raw HTML is printed literally, and a link is followed by its address.
 
-    A paragraph ``![caption](name)`` shows ``images[name]``, a PNG or JPEG that is added to ``pdf``.
+    A picture shows ``images[name]``, a PNG or JPEG that is added to ``pdf``. With ``is_in_chapter``, headings are
+    tagged one level lower.
     """
-    writer = _MarkdownLayout(pdf, images or {})
+    writer = _MarkdownLayout(pdf, images or {}, top_level=2 if is_in_chapter else 1)
     writer.add_children(SyntaxTreeNode(get_markdown_parser().parse(text)), left)
     writer.close_block()
     return writer.blocks
 
 
-def fit_printed_picture(run: MarkdownRun, pixels: tuple[int, int]) -> tuple[float, float]:
-    """Return the width and the height of a picture in mm. One without a chosen width is a captioned photo."""
-    if run.width:
-        return fit_picture(run.width, pixels, TEXT_WIDTH)
-    width = min(TEXT_WIDTH, _MAX_PHOTO_HEIGHT * pixels[0] / pixels[1])
-    return width, width * pixels[1] / pixels[0]
-
-
 class _MarkdownLayout:
     """Collect the strips of a Markdown tree. A table gets its own block so that its header can repeat."""
 
-    def __init__(self, pdf: PdfWriter | None, images: Mapping[str, bytes]) -> None:
+    def __init__(self, pdf: PdfWriter | None, images: Mapping[str, bytes], *, top_level: int) -> None:
         self._pdf = pdf
+        self._top_level = top_level  # of the heading that the text is under
         self._images = images
         self.blocks: list[Block] = []
         self._strips: list[Strip] = []
@@ -113,12 +111,12 @@ class _MarkdownLayout:
 
     def _add_heading(self, node: SyntaxTreeNode, left: float) -> None:
         size, pitch = _HEADINGS.get(node.tag, _HEADINGS["h3"])
-        self._strips.append(gap(3.4))
+        self._strips.append(gap(3.4 if self._top_level == 1 else 5.5))
 
         # The document's title is H1, and tagged heading levels must not skip a number.
         self._headings = [*(tag for tag in self._headings if tag < node.tag), node.tag]
         runs = tuple(run._replace(is_bold=True) for run in _read_runs(node))
-        mark = self._start_element(f"H{len(self._headings) + 1}")
+        mark = self._start_element(f"H{len(self._headings) + self._top_level}")
         self._add_text(runs, left, size, pitch, keeps_with_next=True, mark=mark)
 
     def _add_paragraph(self, node: SyntaxTreeNode, left: float) -> None:
@@ -140,16 +138,9 @@ class _MarkdownLayout:
 
     def _add_picture(self, image: EmbeddedImage, run: MarkdownRun) -> None:
         name, width_px, height_px = image
-        width, height = fit_printed_picture(run, (width_px, height_px))
-        caption = "" if run.width else run.text
-        left = MARGIN if run.width else MARGIN + (TEXT_WIDTH - width) / 2
-        picture = PlacedPicture(name, left, 0.0, width, height, run.text or _("Photo"))
-        self._strips.append(Strip(height + 1.0, pictures=(picture,), keeps_with_next=bool(caption)))
-
-        for rank, line in enumerate(break_lines(caption, 8.5, TEXT_WIDTH) if caption else ()):
-            x = MARGIN + (TEXT_WIDTH - _measure_line(line, 8.5)) / 2
-            mark = None if rank else self._start_element(P)
-            self._strips.append(Strip(4.4, (PlacedText(x, 3.2, line, 8.5, mark),)))
+        width, height = fit_picture(run.width or PictureWidth.FULL, (width_px, height_px), TEXT_WIDTH)
+        picture = PlacedPicture(name, MARGIN, 0.0, width, height, run.text or _("Photo"))
+        self._strips.append(Strip(height + 1.0, pictures=(picture,)))
 
     def _add_list(self, node: SyntaxTreeNode, left: float) -> None:
         # Items keep their own numbers, as in the editor: Markdown would join two lists that follow each other.

@@ -41,7 +41,7 @@ def write_block_pages(
             draw_running_head(canvas, head, title)
 
         for run in runs:
-            _draw_slice(canvas, blocks[run.block], run)
+            draw_block_slice(canvas, blocks[run.block], run)
 
         footer_mark = last_mark if number == len(pages) else ""
         draw_footer(canvas, head, page=number, page_count=len(pages), mark=footer_mark)
@@ -51,7 +51,7 @@ def write_block_pages(
     return len(pages)
 
 
-def _draw_slice(canvas: PdfCanvas, block: Block, run: BlockSlice) -> None:
+def draw_block_slice(canvas: PdfCanvas, block: Block, run: BlockSlice) -> None:
     top = run.top
     if block.header is not None:
         # A repeated table header is an artifact, so that screen readers read it only once.
@@ -64,10 +64,12 @@ def _draw_slice(canvas: PdfCanvas, block: Block, run: BlockSlice) -> None:
         top += strip.height
 
 
-def paginate_document(pdf: PdfWriter, blocks: Sequence[Block]) -> list[list[BlockSlice]]:
+def paginate_document(
+    pdf: PdfWriter, blocks: Sequence[Block], *, first_top: float = FIRST_TOP
+) -> list[list[BlockSlice]]:
     """Return the block slices of each page, using the standard margins, without drawing anything."""
     return paginate(
-        blocks, first_top=FIRST_TOP, next_top=NEXT_TOP, bottom=pdf.new_canvas().height - FOOTER_HEIGHT - 4.0
+        blocks, first_top=first_top, next_top=NEXT_TOP, bottom=pdf.new_canvas().height - FOOTER_HEIGHT - 4.0
     )
 
 

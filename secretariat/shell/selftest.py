@@ -387,8 +387,11 @@ def _check_documents(state: SelfTestState) -> str:
     import pypdfium2
 
     from secretariat.features.meetings.convocation_printing import print_convocations
+    from secretariat.pdf.bar_charts import render_bars
+    from secretariat.pdf.booklet import BarChart, ChartSeries
     from secretariat.pdf.docx_writer import WordDocument, write_docx
     from secretariat.pdf.letterhead import Letterhead
+    from secretariat.pdf.styles import ACCENT
 
     app = state["app"]
     folder = state["folder"]
@@ -402,6 +405,10 @@ def _check_documents(state: SelfTestState) -> str:
     text = "# Essai\n\n1. [Lien](https://example.org)\n\n| a | b |\n|---|---|"
     write_docx(folder / "essai.docx", WordDocument(letterhead=Letterhead(name="Essai"), title="Essai", body=text))
     assert b"word/footer1.xml" in (folder / "essai.docx").read_bytes()
+
+    # ReportLab imports parts of its charts only when it draws them.
+    series = (ChartSeries("2026", ("1", "2"), (1, 2)),)
+    assert render_bars(BarChart(title="Essai", subject="", labels=("a", "b"), series=series, is_vertical=True), ACCENT)
     return f"{cards.cards} cards, {letters.count} convocations, a DOCX"
 
 

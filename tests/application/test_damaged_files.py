@@ -57,11 +57,13 @@ from secretariat.formats.text_extraction import extract_all_text, extract_docume
 from secretariat.pdf.enclosures import insert_enclosures
 from secretariat.pdf.page_rasterizer import render_pdf_page
 from tests.helpers import bounce_samples
+from tests.helpers.club import create_club
 from tests.helpers.discovery import (
     find_importers,
     find_modules,
     read_sources,
 )
+from tests.helpers.families import add_person
 from tests.helpers.formats.statement_samples import CFONB, HELLOASSO, OFX, camt
 from tests.helpers.formats.statement_samples import LISTS as LISTS_OF_BANKS
 from tests.helpers.formats.workbook_samples import HTML, SPREADSHEETML, XLS
@@ -350,18 +352,13 @@ def test_a_damaged_logo_is_redrawn_or_refused(app: Application, kind: str) -> No
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
-@covers_readers(secretariat.pdf.image_sanitizing.reduce_photo_in_sandbox)
-def test_a_damaged_photo_is_reduced_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
-    create_association(app)
+@covers_readers(secretariat.pdf.image_sanitizing.crop_portrait_in_sandbox)
+def test_a_damaged_photo_is_reduced_or_refused(app: Application, kind: str) -> None:
+    create_club(app)
+    party_id = add_person(app, "Anne Roy")
     buffer = io.BytesIO()
-    file = tmp_path / "photo.jpg"
     Image.effect_noise((90, 60), 50).convert("RGB").save(buffer, kind)
-
-    def read(data: bytes) -> None:
-        file.write_bytes(data)
-        app.annual_report.add_photo(app.today.year, "events", file)
-
-    check_damaged_variants(kind, buffer.getvalue(), read)
+    check_damaged_variants(kind, buffer.getvalue(), lambda data: app.photos.set_photo(party_id, data))
 
 
 @covers_readers(secretariat.pdf.enclosures.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.rasterize_page)

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-import secretariat.features.annual_report.ui.photo_line
+import secretariat.features.annual_report.ui.cover_line
 import secretariat.features.association.export_archive
 import secretariat.features.association.export_service
 import secretariat.features.association.ui.shared.image_field
@@ -29,7 +29,7 @@ import secretariat.formats.text_extraction
 import secretariat.formats.vcards
 import secretariat.formats.workbook_reader
 import secretariat.formats.worksheet_annotations_reader
-import secretariat.pdf.docx_layout
+import secretariat.pdf.docx_elements
 import secretariat.pdf.enclosures
 import secretariat.pdf.fonts
 import secretariat.pdf.image_sanitizing
@@ -122,10 +122,10 @@ SANDBOXED_MODULES = {
 EXEMPT_MODULES = {
     secretariat.features.association.export_archive: "writes an archive, and reads none",
     secretariat.features.association.export_service: "writes an archive, and reads none",
-    secretariat.features.annual_report.ui.photo_line: "pictures drawn anew when they were chosen",
+    secretariat.features.annual_report.ui.cover_line: "pictures drawn anew when they were chosen",
     secretariat.formats.pasted_rich_text: "the clipboard's text, not a file, read by a parser in pure Python",
     secretariat.ui.widgets.rich_text_pictures: "pictures drawn anew when they were chosen",
-    secretariat.pdf.docx_layout: "pictures drawn anew when they were chosen",
+    secretariat.pdf.docx_elements: "pictures drawn anew when they were chosen",
     secretariat.features.mail.message_spool: "values written here a moment ago, in a file without a name",
     secretariat.features.closing.documents.accountant_archive: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",

@@ -6,10 +6,10 @@ from collections.abc import Callable
 import pytest
 from PIL import Image
 
-from secretariat.pdf.image_sanitizing import clean_picture, crop_portrait, reduce_photo
+from secretariat.pdf.image_sanitizing import clean_picture, crop_portrait
 
 
-@pytest.mark.parametrize("transform", [clean_picture, crop_portrait, reduce_photo])
+@pytest.mark.parametrize("transform", [clean_picture, crop_portrait])
 def test_dark_grey_stays_dark(transform: Callable[[bytes], bytes]) -> None:
     file = io.BytesIO()
     Image.new("I;16", (40, 40), 64 * 256).save(file, "PNG")

@@ -12,11 +12,12 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.db.store import Store
-from secretariat.features.annual_report.documents import AnnualReportDocument, write_report_pdf
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes_docx
 from secretariat.features.members.card_content import CardIssuer
 from secretariat.features.members.membership_card_pdf import write_card
 from secretariat.features.projects.certificate import LabelCertificate, write_label_certificate
+from secretariat.pdf.booklet import BarChart, Booklet, BookletChapter, ChartSeries, KeyFigure
+from secretariat.pdf.booklet_pdf import write_booklet_pdf
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
 from tests.helpers.pdf.batches import (
     LETTER_KINDS,
@@ -49,9 +50,19 @@ def _attestation() -> bytes:
 
 def _annual_report() -> bytes:
     body = f"{BODY}\n\n[Site](https://example.org)"
-    return write_to_bytes(
-        write_report_pdf, AnnualReportDocument(letterhead=HEAD, title="Rapport", lines=(), body=body, photos={})
+    series = (ChartSeries("2026", ("3", "4"), (3, 4)), ChartSeries("2025", ("1", "2"), (1, 2)))
+    charts = (
+        BarChart(title="Venues", subject="Mois", labels=("mai", "juin"), series=series, is_vertical=is_vertical)
+        for is_vertical in (True, False)
     )
+    booklet = Booklet(
+        letterhead=HEAD,
+        title="Rapport 2026",
+        cover_titles=("Rapport", "2026"),
+        key_figures=(KeyFigure("Adhérents", "56", "50 en 2025"),),
+        chapters=(BookletChapter("Le mot", (body,)), BookletChapter("Les chiffres", tuple(charts))),
+    )
+    return write_to_bytes(write_booklet_pdf, booklet)
 
 
 def _single_card() -> bytes:

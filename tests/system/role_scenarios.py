@@ -47,7 +47,6 @@ from tests.helpers.club import create_club
 from tests.helpers.enrolments import save_discount
 from tests.helpers.families import add_person
 from tests.helpers.services import charters, event_tickets, mail_sample, press
-from tests.helpers.services.association import image
 from tests.helpers.services.bank_sample import import_bank_lines
 from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.dues_sample import prepare
@@ -144,10 +143,6 @@ def test_users_signatures_and_photos(app: Application, tmp_path: Path) -> None:
     service.remove_charter(charter)
 
     app.service(PressService).remove_contact(press.contact(app, "Montagne"))
-
-    photo = tmp_path / "photo.png"
-    photo.write_bytes(image())
-    app.annual_report.delete_photo(app.annual_report.add_photo(2026, "president", photo))
 
     app.users.remove(app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY)))
 

@@ -137,6 +137,7 @@ FROZEN = {
     "0115_markdown_templates.py": "412fce05c578669a",
     "0116_enrolment_sheet_text.py": "e4cf750f9d4e5461",
     "0117_partial_credit_notes.py": "216e62f019c393c6",
+    "0118_result_parts.py": "75dffc646057cfa1",
 }
 
 

@@ -47,7 +47,7 @@ owed AS (
     FROM (SELECT receivable.*, year FROM receivable JOIN campaign ON campaign.id = campaign_id) AS receivable
     WHERE called_on <= :last AND coalesce(cancelled_on, '9') > :last),
 earned AS (
-    SELECT finance_category.kind, amount FROM finance_category JOIN (
+    SELECT id, finance_category.kind, amount FROM finance_category JOIN (
         SELECT category_id AS id, split.amount, booked_on AS day
         FROM split JOIN ledger_transaction ON ledger_transaction.id = transaction_id
         UNION ALL SELECT finance_category_id, amount, max(called_on, starts_on) FROM receivable
@@ -126,6 +126,7 @@ _COUNTS = {
         FROM attendance {_BOARDS} AND presence IN ('present', 'remote') AND party_id IS NOT NULL""",
     "resolutions": "count(*) FROM resolution JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted'",
     "income": "sum(amount) FROM earned WHERE kind = 'income'",
+    "source:": "id, sum(amount) FROM earned WHERE kind = 'income' GROUP BY 1",
     "expenses": "-sum(amount) FROM earned WHERE kind = 'expense'",
     "result": "sum(amount) FROM earned",
     "called": "sum(called) FROM owed WHERE year = :year",
@@ -224,6 +225,7 @@ def test_the_figures_of_each_card_add_up_to_their_total(detail: ReportDetail) ->
         ("jobs", (ReportCard.JOBS,)),
         ("collected", (ReportCard.DUES,)),
         ("members", (ReportCard.COMERS, ReportCard.PLACES, ReportCard.SIZES, ReportCard.CATEGORIES)),
+        ("income", (ReportCard.INCOME,)),
         ("sittings", (ReportCard.MEETINGS,)),
         ("subsidies", (ReportCard.FUNDERS,)),
     ):
@@ -249,6 +251,6 @@ def test_the_year_before_the_last_assembly_is_believable_and_was_approved(app: A
     assert approved.changed == ()
 
 
-def test_the_report_of_the_year_of_the_last_assembly_has_four_pages(app: Application) -> None:
+def test_the_report_of_the_year_of_the_last_assembly_has_nine_pages(app: Application) -> None:
     report = app.annual_report.report(_find_last_assembly_year(app))
-    assert app.annual_report.write_pdf(report, io.BytesIO()) == 4
+    assert app.annual_report.write_pdf(report, io.BytesIO()) == 9

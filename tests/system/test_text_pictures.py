@@ -240,4 +240,4 @@ def test_the_full_export_has_each_picture_once(app: Application, anne: int, tmp_
     pictures = sorted(content for name, content in files.items() if name.endswith(".png"))
     assert pictures == sorted(load_picture(app, text) for text in texts)
     (report,) = (content for name, content in files.items() if name.endswith("Rapport d’activité.pdf"))
-    assert sum(len(page.images) for page in PdfReader(io.BytesIO(report)).pages) == 1
+    assert len({image.name for page in PdfReader(io.BytesIO(report)).pages for image in page.images}) == 1

@@ -24,6 +24,7 @@ from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 _LINK = "financial_report"
+_INCOME_DEFINITION = N_("The income of the period, as in the financial report.")
 
 
 def count_income_and_expenses(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
@@ -39,6 +40,10 @@ def count_income_and_expenses(context: ReportContext, span: AccountingPeriod) ->
     yield build_sum_figure("income", income)
     yield build_sum_figure("expenses", expenses)
     yield build_sum_figure("result", [*income, *deducted])
+    for category in totals:
+        lines = _list_source_lines({category: totals[category]}, CategoryKind.INCOME, year.key)
+        if lines:
+            yield build_sum_figure(f"source:{category.id}", lines, name=category.name)
 
 
 def _list_source_lines(
@@ -55,11 +60,12 @@ REPORT_CONTRIBUTION = ReportContribution(
     indicators={
         key: Indicator(ReportCard.MONEY, label, definition, FigureUnit.MONEY, order=10)
         for key, label, definition in (
-            ("income", N_("Total income"), N_("The income of the period, as in the financial report.")),
+            ("income", N_("Total income"), _INCOME_DEFINITION),
             ("expenses", N_("Total expenses"), N_("The expenses of the period, as in the financial report.")),
             ("result", N_("Result"), N_("Income less expenses, as in the financial report.")),
         )
-    },
+    }
+    | {"source": Indicator(ReportCard.INCOME, N_("Income"), _INCOME_DEFINITION, FigureUnit.MONEY)},
     sources=(count_income_and_expenses,),
     links={_LINK: (N_("See the financial report"), FinancialReportRoute)},
 )

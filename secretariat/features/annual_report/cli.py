@@ -134,6 +134,8 @@ def _serialize_figures(detail: ReportDetail) -> dict[str, dict[str, Any]]:
             "value": None,
             "before": None,
             "aside": None,
+            "is_typed": False,
+            "is_before_typed": False,
             "definition": _(indicator.definition),
         }
         for key, indicator in get_all_indicators().items()
@@ -148,6 +150,8 @@ def _serialize_figures(detail: ReportDetail) -> dict[str, dict[str, Any]]:
             "value": convert_figure_value(figure.value, figure.whole, figure.unit, report.currency),
             "before": convert_figure_value(figure.before, figure.before_whole, figure.unit, report.currency),
             "aside": figure.aside,
+            "is_typed": figure.is_typed,
+            "is_before_typed": figure.is_before_typed,
             "definition": format_figure_definition(report, figure),
         }
         for figure in report.figures

@@ -6,14 +6,19 @@ from collections.abc import Sequence
 from datetime import UTC, datetime, time, timedelta
 from typing import TYPE_CHECKING, NamedTuple
 
+from secretariat.core.text_pictures import PICTURE_PREFIX
+from secretariat.db.attachments import store_attachment
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.demo.context import DemoContext
+from secretariat.demo.landscapes import draw_landscape
 from secretariat.demo.schedule import compute_report_year
 from secretariat.features.annual_report import FEATURE
 from secretariat.features.annual_report.commands import SaveReportChapter
-from secretariat.features.annual_report.mutations import freeze
+from secretariat.features.annual_report.mutations import freeze, require_draft_version
 from secretariat.features.annual_report.queries.counted_records import load_held_events, load_year_span
 from secretariat.features.annual_report.queries.report_versions import load_report_versions
 from secretariat.features.annual_report.rules import PRESIDENT_CHAPTER
+from secretariat.features.association.queries import load_member_kind
 from secretariat.features.meetings.demo.meetings import find_last_assembly
 from secretariat.hookspecs.demo import DEMO_STEPS
 
@@ -25,6 +30,7 @@ class DemoChapter(NamedTuple):
     title: str
     after: str  # key of the chapter that it follows
     text: str
+    picture: str = ""  # the description of a picture under the text
 
 
 _APPROVED_WORD = (
@@ -57,6 +63,7 @@ _CURRENT_CHAPTERS = (
         text="- **Les afterworks** se tiennent dans deux lieux, pour être plus proches des entreprises.\n"
         "- **La commission Label** accompagne les porteurs de projet avant le dépôt de leur dossier.\n"
         "- **L’annuaire des compétences** aide chacun à trouver un partenaire dans le réseau.",
+        picture="Le quartier des Ateliers",
     ),
     DemoChapter(
         title="Nos priorités pour l’an prochain",
@@ -68,7 +75,7 @@ _CURRENT_CHAPTERS = (
 
 
 def write_demo_report(app: Application, year: int, word: str, chapters: Sequence[DemoChapter]) -> None:
-    """Write the president's word and some added chapters in a draft report whose year had events.
+    """Write a cover, the president's word and some added chapters in a draft report whose year had events.
 
     ``year`` is the season's starting year.
     """
@@ -77,10 +84,21 @@ def write_demo_report(app: Application, year: int, word: str, chapters: Sequence
         if is_frozen or not load_held_events(unit.session, load_year_span(unit.session, year), app.clock.now()):
             return
 
+    with app.store.write() as unit:
+        require_draft_version(unit, year).cover = _store_landscape(unit, year)
+        picture = _store_landscape(unit, 2 * year)
+
     app.annual_report.save_chapter(SaveReportChapter(year=year, key=PRESIDENT_CHAPTER, text=word))
     for chapter in chapters:
         key = app.annual_report.add_chapter(year, after=chapter.after)
-        app.annual_report.save_chapter(SaveReportChapter(year=year, key=key, title=chapter.title, text=chapter.text))
+        text = f'{chapter.text}\n\n![{chapter.picture}]({picture} "medium")' if chapter.picture else chapter.text
+        app.annual_report.save_chapter(SaveReportChapter(year=year, key=key, title=chapter.title, text=text))
+
+
+def _store_landscape(unit: WriteUnit, seed: int) -> str:
+    """Store a drawing that stands for a photograph, and return its name for a text."""
+    content = draw_landscape(seed, is_town=load_member_kind(unit.session).has_organisations)
+    return PICTURE_PREFIX + store_attachment(unit.session, content, file_name="paysage.jpg", media_type="image/jpeg")
 
 
 @DEMO_STEPS.implement(FEATURE, order=73)  # before the assembly that approves it

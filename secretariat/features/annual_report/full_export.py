@@ -1,15 +1,18 @@
-"""Add the activity reports and their photographs to the full export."""
+"""Add the activity reports, their photographs and the typed figures to the full export."""
 
 from functools import partial
 
 from sqlalchemy import select
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.features.annual_report import FEATURE
-from secretariat.features.annual_report.models import ReportChapter, ReportPhoto, ReportVersion
+from secretariat.features.annual_report.indicators import get_indicator
+from secretariat.features.annual_report.models import ReportChapter, ReportVersion, TypedFigure
 from secretariat.features.annual_report.queries.report_versions import load_report
 from secretariat.features.annual_report.service import AnnualReportService
+from secretariat.features.annual_report.text import convert_figure_value
 from secretariat.features.association.export_archive import FULL_EXPORT, ExportArchive
+from secretariat.features.association.queries import load_currency
 
 
 @FULL_EXPORT.implement(FEATURE)
@@ -22,8 +25,15 @@ def _export_reports(archive: ExportArchive) -> None:
         archive.add_document((*folder, _("Activity report") + ".pdf"), partial(service.write_pdf, report))
 
         texts = select(ReportChapter.text).filter_by(report_id=version.id).order_by(ReportChapter.position)
-        archive.add_pictures(folder, "\n".join(archive.session.scalars(texts)))
-        photos = select(ReportPhoto).join(ReportChapter).where(ReportChapter.report_id == version.id)
-        for photo in archive.session.scalars(photos.order_by(ReportPhoto.id)):
-            caption = photo.caption or _("Photo")
-            archive.add_attachment((*folder, f"{caption}.jpg"), photo.digest)
+        archive.add_pictures(folder, "\n".join((version.cover, *archive.session.scalars(texts))))
+
+    currency = load_currency(archive.session).code
+    archive.add_rows(
+        (_("Activity report"), _("Figures of earlier years")),
+        archive.session.scalars(select(TypedFigure).order_by(TypedFigure.year, TypedFigure.id)),
+        {
+            N_("Year"): lambda row: str(row.year),
+            N_("Indicator"): lambda row: _(get_indicator(row.key).label),
+            N_("Value"): lambda row: convert_figure_value(row.value, None, get_indicator(row.key).unit, currency),
+        },
+    )

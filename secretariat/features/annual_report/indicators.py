@@ -25,11 +25,12 @@ _PARTICIPATION_DEFINITION = N_(
     "Participation: one person present or connected at one event. Cancelled events are not counted."
 )
 _COLLECTED_DEFINITION = N_("Dues collected: the amount of the year’s dues paid by the end of the period.")
+_AGE_DEFINITION = N_("Ages are those of the first day of the season.")
 _MEETINGS_DEFINITION = N_("Meetings held by the board and committees, with or without a quorum.")
 
 _INDICATORS = {
     "members": Indicator(ReportCard.HEAD, _MEMBERS_LABEL, _MEMBER_DEFINITION),
-    "jobs": Indicator(ReportCard.HEAD, _JOBS_LABEL, _JOBS_DEFINITION, caption=N_("jobs")),
+    "jobs": Indicator(ReportCard.HEAD, _JOBS_LABEL, _JOBS_DEFINITION),
     "events": Indicator(
         ReportCard.HEAD,
         N_("Events held"),
@@ -37,17 +38,13 @@ _INDICATORS = {
             "Past events, excluding cancelled, postponed and draft events. Board and committee meetings are "
             "counted separately."
         ),
-        caption=N_("events"),
     ),
-    "participations": Indicator(
-        ReportCard.HEAD, _PARTICIPATIONS_LABEL, _PARTICIPATION_DEFINITION, caption=N_("participations")
-    ),
+    "participations": Indicator(ReportCard.HEAD, _PARTICIPATIONS_LABEL, _PARTICIPATION_DEFINITION),
     "came": Indicator(
         ReportCard.HEAD,
         N_("Members who came"),
         N_("Share of the members at the end of the period who attended at least one event."),
         FigureUnit.RATE,
-        caption=N_("members who came"),
     ),
     "kind": Indicator(ReportCard.KINDS, _PARTICIPATIONS_LABEL, _PARTICIPATION_DEFINITION),
     "area": Indicator(
@@ -116,7 +113,8 @@ _INDICATORS = {
         _MEMBERS_LABEL,
         N_("A member is counted in each of their activities, except those stopped before the end of the period."),
     ),
-    "age": Indicator(ReportCard.AGES, _MEMBERS_LABEL, N_("Ages are those of the first day of the season.")),
+    "age": Indicator(ReportCard.AGES, _MEMBERS_LABEL, _AGE_DEFINITION),
+    "age_band": Indicator(ReportCard.AGE_BANDS, _MEMBERS_LABEL, _AGE_DEFINITION),
     "sex": Indicator(
         ReportCard.SEXES, _MEMBERS_LABEL, N_("The sex is read from a field named “Sexe”, or else from the title.")
     ),

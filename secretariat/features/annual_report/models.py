@@ -1,14 +1,14 @@
-"""Define the tables of report versions, their chapters, photos and sentences, and their frozen figures."""
+"""Define the tables of report versions, their chapters, sentences and frozen figures, and the typed figures."""
 
 from datetime import date, datetime
 
-from sqlalchemy import BigInteger, ForeignKey, Text, UniqueConstraint
+from sqlalchemy import BigInteger, ForeignKey, Text, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Identifier, UtcDateTime
 from secretariat.db.model_base import Record
-from secretariat.db.personal_data import PersonalDataSpec, ownerless_tables
+from secretariat.db.personal_data import ownerless_tables
 from secretariat.db.pictures import SHOWS_PICTURES
 from secretariat.features.annual_report import FEATURE
 from secretariat.features.annual_report.rules import ReportCard
@@ -27,6 +27,7 @@ class ReportVersion(LookColumns, Record):
 
     year: Mapped[int]  # the season's starting year, like ``compared_year``
     number: Mapped[int]
+    cover: Mapped[str] = mapped_column(default="", server_default="", info=SHOWS_PICTURES)  # the name of a picture
     names_firms: Mapped[bool] = mapped_column(default=False)
     counts_managers: Mapped[bool] = mapped_column(default=False)
     frozen_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
@@ -52,6 +53,8 @@ class ReportFigure(Record):
     before: Mapped[int | None] = mapped_column(BigInteger, default=None)
     before_whole: Mapped[int | None] = mapped_column(BigInteger, default=None)
     before_aside: Mapped[int | None] = mapped_column(default=None)
+    is_typed: Mapped[bool] = mapped_column(default=False, server_default=false())
+    is_before_typed: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class ReportText(Record):
@@ -86,18 +89,18 @@ class ReportChapter(Record):
     frozen_listing: Mapped[str | None] = mapped_column(Text, default=None)
 
 
-class ReportPhoto(Record):
-    """Link a chapter to a photo, the attachment ``digest``."""
+class TypedFigure(Record):
+    """A key figure that was typed for a whole year before the file began, in the unit of its indicator."""
 
-    __tablename__ = "report_photo"
+    __tablename__ = "typed_figure"
+    __extra__ = (UniqueConstraint("year", "key"),)
 
-    chapter_id: Mapped[int] = mapped_column(ForeignKey("report_chapter.id"), index=True)
-    digest: Mapped[str]
-    caption: Mapped[str] = mapped_column(default="")
+    year: Mapped[int]  # the season's starting year
+    key: Mapped[str]
+    value: Mapped[int] = mapped_column(BigInteger)
 
 
-PERSONAL_DATA_SPECS = (
-    *ownerless_tables(N_("Activity report"), ReportVersion, ReportFigure, ReportText, ReportChapter),
-    PersonalDataSpec(ReportPhoto, N_("Activity report"), file=ReportPhoto.digest),
+PERSONAL_DATA_SPECS = ownerless_tables(
+    N_("Activity report"), ReportVersion, ReportFigure, ReportText, ReportChapter, TypedFigure
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=90)

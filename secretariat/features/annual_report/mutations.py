@@ -15,7 +15,6 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.annual_report.models import (
     ReportChapter,
     ReportFigure,
-    ReportPhoto,
     ReportText,
     ReportVersion,
 )
@@ -52,16 +51,12 @@ def get_or_create_report_version(unit: WriteUnit, year: int) -> ReportVersion:
 def require_draft_version(unit: WriteUnit, year: int) -> ReportVersion:
     """Return a season's report version for editing. Raises ``ReportFrozenError`` if it is frozen."""
     version = get_or_create_report_version(unit, year)
-    _refuse_if_frozen(unit, version)
-    return version
-
-
-def _refuse_if_frozen(unit: WriteUnit, version: ReportVersion) -> None:
     if version.frozen_at is not None:
         raise ReportFrozenError(
             N_("The {year} report is frozen. Choose “Create a new version” to edit it."),
             year=load_year_starting_in(unit.session, version.year).label,
         )
+    return version
 
 
 def load_version_texts(unit: WriteUnit, version: ReportVersion) -> dict[ReportCard, ReportText]:
@@ -93,24 +88,20 @@ def require_draft_chapter(unit: WriteUnit, year: int, key: str) -> ReportChapter
     raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
 
 
-def require_draft_photo(unit: WriteUnit, photo_id: int) -> ReportPhoto:
-    """Return a photo for editing. Raises ``NotFoundError`` if it is gone, or ``ReportFrozenError`` if it is frozen."""
-    photo = unit.get(ReportPhoto, photo_id)
-    version = unit.get(ReportVersion, unit.get(ReportChapter, photo.chapter_id).report_id)
-    _refuse_if_frozen(unit, version)
-    return photo
-
-
 def renumber_chapters(records: list[ReportChapter]) -> None:
     for position, record in enumerate(records, start=1):
         record.position = position
 
 
 def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
-    """Add a draft after a frozen version, copying its options, chapters, photos and hand-typed sentences."""
+    """Add a draft after a frozen version, copying its options, cover, chapters and hand-typed sentences."""
     version = unit.add(
         ReportVersion(
-            year=last.year, number=last.number + 1, names_firms=last.names_firms, counts_managers=last.counts_managers
+            year=last.year,
+            number=last.number + 1,
+            cover=last.cover,
+            names_firms=last.names_firms,
+            counts_managers=last.counts_managers,
         )
     )
 
@@ -120,9 +111,7 @@ def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
 
     for chapter in chapters.load_chapter_records(unit.session, last):
         unfrozen = {"report_id": version.id, "frozen_title": "", "frozen_listing": None}
-        copy = unit.add(ReportChapter(**ReportChapter.column_values(chapter) | unfrozen))
-        for photo in chapters.load_chapter_photos(unit.session, chapter):
-            unit.add(ReportPhoto(chapter_id=copy.id, digest=photo.digest, caption=photo.caption))
+        unit.add(ReportChapter(**ReportChapter.column_values(chapter) | unfrozen))
     return version
 
 

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import datetime
 from io import BytesIO
-from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -22,9 +20,7 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.look import load_kept_letterhead
 from secretariat.features.meetings.models.meetings import Meeting, MeetingDocument
 from secretariat.features.meetings.rules.states import DocumentState
-
-if TYPE_CHECKING:
-    from secretariat.features.annual_report.documents import AnnualReportDocument
+from secretariat.pdf.booklet import Booklet
 
 
 def load_report_chapters(session: Session, now: datetime, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
@@ -33,28 +29,26 @@ def load_report_chapters(session: Session, now: datetime, report: AnnualReport) 
     return chapters.load_chapters(session, now, version, report.span)
 
 
-def build_printed_report(session: Session, now: datetime, report: AnnualReport) -> AnnualReportDocument:
-    """Build the document to print from a report, its chapters and the association's letterhead."""
-    from secretariat.features.annual_report.documents import build_report_document
-
-    detail = association_queries.load_association_detail(session)
-    logo = association_queries.load_logo(session)
-    document = build_report_document(for_document(report), load_report_chapters(session, now, report), detail, logo)
-    document = replace(document, photos={**document.photos, **load_pictures(session, document.body)})
+def build_printed_report(session: Session, now: datetime, report: AnnualReport) -> Booklet:
+    """Build the document to print. A frozen version keeps the logo and the colour that it had."""
+    from secretariat.features.annual_report.documents import build_report_booklet
 
     version = report_versions.find_report_version(session, report)
-    if version is None or version.frozen_at is None:
-        return document
-    return replace(document, letterhead=load_kept_letterhead(session, version.look))
+    look_source = version if version and version.frozen_at else association_queries.load_association(session)
+    letterhead = load_kept_letterhead(session, look_source.look)
+
+    rows = load_report_chapters(session, now, report)
+    pictures = load_pictures(session, "\n".join((report.cover, *(row.text for row in rows))))
+    return build_report_booklet(for_document(report), rows, letterhead, pictures)
 
 
 def store_meeting_report(unit: WriteUnit, meeting: Meeting, report: AnnualReport) -> None:
     """Store a report's PDF as the meeting's activity report, adding that document if it is not announced."""
-    from secretariat.features.annual_report.documents import write_report_pdf
+    from secretariat.pdf.booklet_pdf import write_booklet_pdf
 
     session = unit.session
     pdf = BytesIO()
-    write_report_pdf(pdf, build_printed_report(session, unit.now, report))
+    write_booklet_pdf(pdf, build_printed_report(session, unit.now, report))
 
     document = find_report_document(session, meeting.id)
     if document is None:

@@ -20,7 +20,7 @@ class IndicatorFigure(Struct, frozen=True, kw_only=True):
     """Hold an integer in its indicator's unit, and the comparison year's value if known.
 
     A rate is ``value`` out of ``whole``. ``aside`` is the secondary number beside a bar; ``name`` is that of the kind,
-    area, etc.
+    area, etc. ``is_typed`` and ``is_before_typed`` mark the values that were typed instead of counted.
     """
 
     key: str
@@ -31,6 +31,8 @@ class IndicatorFigure(Struct, frozen=True, kw_only=True):
     before: int | None = None
     before_whole: int | None = None
     before_aside: int | None = None
+    is_typed: bool = False
+    is_before_typed: bool = False
 
     @property
     def indicator(self) -> Indicator:
@@ -74,6 +76,7 @@ class AnnualReport(Struct, frozen=True, kw_only=True):
     restated: tuple[IndicatorFigure, ...] = ()
     sentences: Mapping[ReportCard, CardSentence] = msgspec.field(default_factory=dict)
     number: int = 1
+    cover: str = ""  # the name of a picture
     names_firms: bool = False
     counts_managers: bool = False
     frozen_on: date | None = None
@@ -85,6 +88,10 @@ class AnnualReport(Struct, frozen=True, kw_only=True):
     def has_comparison(self) -> bool:
         """Return whether any figure is known for the compared year."""
         return any(figure.before is not None for figure in self.figures)
+
+    @property
+    def has_typed_figures(self) -> bool:
+        return any(figure.is_typed or figure.is_before_typed for figure in self.figures)
 
     @property
     def counts_enrolments(self) -> bool:
@@ -105,14 +112,6 @@ class AnnualReport(Struct, frozen=True, kw_only=True):
         return figure.value if figure else 0
 
 
-class ReportPhotoRow(NamedTuple):
-    """Hold a photo of a chapter, as a JPEG."""
-
-    id: int
-    caption: str
-    content: bytes
-
-
 class ReportChapterRow(Struct, frozen=True, kw_only=True):
     """Hold a chapter of a report: the typed ``text``, then the automatic ``listing``, both in Markdown.
 
@@ -126,16 +125,10 @@ class ReportChapterRow(Struct, frozen=True, kw_only=True):
     listing: str = ""
     card: ReportCard | None = None
     is_included: bool = True
-    photos: tuple[ReportPhotoRow, ...] = ()
 
     @property
     def heading(self) -> str:
         return self.title or self.default_title
-
-    @property
-    def is_written(self) -> bool:
-        """Return whether somebody added a text or a photo."""
-        return bool(self.text or self.photos)
 
 
 class ReportAssembly(Struct, frozen=True, kw_only=True):
@@ -164,7 +157,8 @@ class ReportDetail(Struct, frozen=True, kw_only=True):
 
     ``changed`` lists the keys whose frozen value differs from today's. ``years`` are the (starting year, label) pairs
     of the selectable seasons, newest first. ``counted_keys`` are the indicators that are still counted: all but the
-    retired ones and those of features switched off.
+    retired ones and those of features switched off. ``typable_years``, pairs too, are those of the report for which
+    figures can be typed; ``typed_figures`` are by (year, key).
     """
 
     report: AnnualReport
@@ -175,6 +169,8 @@ class ReportDetail(Struct, frozen=True, kw_only=True):
     years: tuple[tuple[int, str], ...]
     versions: tuple[ReportVersionChoice, ...]
     assembly: ReportAssembly | None
+    typable_years: tuple[tuple[int, str], ...]
+    typed_figures: Mapping[tuple[int, str], int]
 
     @property
     def is_latest(self) -> bool:

@@ -13,10 +13,15 @@ LONGEST_SENTENCE = 600
 PRESIDENT_CHAPTER = "president"
 FIGURES_CHAPTER = "figures"
 OWN_CHAPTER_PREFIX = "own:"
-FINANCIAL_TOTALS = frozenset({"income", "expenses", "result"})
+FINANCIAL_TOTALS = ("income", "expenses", "result")
 """Keys of the figures quoted from the financial report, which a version lacks if only dues were entered."""
-ENROLMENT_INDICATORS = frozenset({"enrolled", "not_renewed", "activity", "age", "sex", "town"})
+ENROLMENT_INDICATORS = frozenset({"enrolled", "not_renewed", "activity", "age", "age_band", "sex", "town"})
 """Keys of the indicators that a report has only if it counts a club's enrolments."""
+TYPED_KEYS = ("members", "jobs", "events", "participations", "hours", "income", "expenses")
+"""Keys of the figures that can be typed for a year before the file began."""
+CHARTED_YEARS = 5
+AGE_BRACKETS = (0, 6, 12, 18, 26, 45, 65)
+"""Lower bounds, in years, of the age brackets."""
 FULL_TIME_HOURS = 1607
 ATTENDANCE_BRACKETS = (0, 1, 6, 51)
 """Lower bounds, in participations, of the brackets of « Qui vient ? »."""
@@ -51,6 +56,7 @@ class ReportCard(TextChoices):
     CATEGORIES = "categories", N_("Members by category")
     ACTIVITIES = "activities", N_("Members by activity")
     AGES = "ages", N_("Members by age")
+    AGE_BANDS = "age_bands", N_("Members by age group")
     SEXES = "sexes", N_("Members by sex")
     TOWNS = "towns", N_("Members by town")
     DOMAINS = "domains", N_("Members by field")
@@ -60,6 +66,7 @@ class ReportCard(TextChoices):
     MEETINGS = "meetings", N_("Meetings by committee")
     BODIES = "bodies", N_("Committees and decisions")
     MONEY = "money", N_("Dues and grants")
+    INCOME = "income", N_("Where the money comes from")
     DUES = "dues", N_("Dues collected by category")
     FUNDERS = "funders", N_("Grants received by funder")
 
@@ -73,7 +80,15 @@ FACT_CARDS = frozenset(
 )
 """Cards whose figures have different units, and so no bars."""
 SHARE_CARDS = frozenset(
-    {ReportCard.PLACES, ReportCard.SIZES, ReportCard.CATEGORIES, ReportCard.AGES, ReportCard.SEXES, ReportCard.TOWNS}
+    {
+        ReportCard.PLACES,
+        ReportCard.SIZES,
+        ReportCard.CATEGORIES,
+        ReportCard.AGES,
+        ReportCard.AGE_BANDS,
+        ReportCard.SEXES,
+        ReportCard.TOWNS,
+    }
 )
 """Cards on which each member counts exactly once, so that shares add up to 100 %."""
 FIXED_ORDER_CARDS = FACT_CARDS | {
@@ -82,6 +97,7 @@ FIXED_ORDER_CARDS = FACT_CARDS | {
     ReportCard.YEARS,
     ReportCard.SIZES,
     ReportCard.AGES,
+    ReportCard.AGE_BANDS,
     ReportCard.SEXES,
     ReportCard.MONTHS,
 }
@@ -135,8 +151,7 @@ class Indicator(NamedTuple):
     """Describe a figure, or a family of figures with one per kind or area.
 
     ``of_lines`` is the unit of the amounts that a rate is computed from. On a card, a lower ``order`` comes first.
-    ``caption`` replaces the label under a printed headline figure. A retired figure is no longer counted: it has no
-    source, and only the frozen reports that stored it show it.
+    A retired figure is no longer counted: it has no source, and only the frozen reports that stored it show it.
     """
 
     card: ReportCard
@@ -145,7 +160,6 @@ class Indicator(NamedTuple):
     unit: FigureUnit = FigureUnit.COUNT
     of_lines: FigureUnit = FigureUnit.COUNT
     order: int = 100
-    caption: str = ""
     is_retired: bool = False
 
     @property

@@ -9,29 +9,27 @@ from sqlalchemy import select
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import N_, document_language, for_document
 from secretariat.core.progress import Progress
-from secretariat.core.sandbox import WorkerDiedError
-from secretariat.core.text_normalization import collapse_spaces
-from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.features.annual_report import mutations
-from secretariat.features.annual_report.commands import SaveReportChapter, SaveReportSentence
-from secretariat.features.annual_report.models import ReportChapter, ReportPhoto, ReportText, ReportVersion
+from secretariat.features.annual_report.commands import SaveReportChapter, SaveReportSentence, SaveTypedFigures
+from secretariat.features.annual_report.models import ReportChapter, ReportText, ReportVersion, TypedFigure
 from secretariat.features.annual_report.printing import build_printed_report, load_report_chapters, store_meeting_report
-from secretariat.features.annual_report.queries import chapters, report_versions
+from secretariat.features.annual_report.queries import report_versions
 from secretariat.features.annual_report.queries.counted_records import load_participations
 from secretariat.features.annual_report.queries.report_assemblies import (
     REPORT_MEETING_KINDS,
     find_meeting_report_year,
     load_report_assembly,
 )
+from secretariat.features.annual_report.queries.report_periods import load_last_typable_year
 from secretariat.features.annual_report.rows import AnnualReport, ReportChapterRow, ReportDetail
 from secretariat.features.annual_report.rules import OWN_CHAPTER_PREFIX, PRESIDENT_CHAPTER, ReportCard, is_own_chapter
 from secretariat.features.annual_report.text import NO_FIGURES
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.pictures_service import PicturesService
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.image_sanitizing import reduce_photo
 
 
 class AnnualReportService(BaseService):
@@ -39,7 +37,7 @@ class AnnualReportService(BaseService):
 
     Every ``year`` is the starting year of a season; without fixed seasons, it is the calendar year. A method that edits
     a report raises ``ReportFrozenError`` if it is frozen, ``UserError`` if its year has not begun, and
-    ``NotFoundError`` if the chapter or photo no longer exists.
+    ``NotFoundError`` if the chapter no longer exists.
     """
 
     def _format_year(self, year: int) -> str:
@@ -122,35 +120,36 @@ class AnnualReportService(BaseService):
             first.position, second.position = second.position, first.position
 
     def delete_chapter(self, year: int, key: str) -> None:
-        """Delete an added chapter with its photos. Raises ``UserError`` for a standard one."""
+        """Delete an added chapter. Raises ``UserError`` for a standard one."""
         if not is_own_chapter(key):
             raise UserError(N_("This chapter cannot be deleted. You can leave it out of the report."))
 
         with self._store.write(N_("Chapter deleted from the report of {year}"), year=self._format_year(year)) as unit:
-            record = mutations.require_draft_chapter(unit, year, key)
-            for photo in chapters.load_chapter_photos(unit.session, record):
-                unit.delete(photo)
-            unit.delete(record)
+            unit.delete(mutations.require_draft_chapter(unit, year, key))
 
-    def add_photo(self, year: int, key: str, file: Path) -> int:
-        """Add a reduced copy of a PNG or JPEG to a chapter. Raises ``UserError`` for any other file."""
-        try:
-            content = reduce_photo(read_attachment_file(file))
-        except WorkerDiedError:
-            raise UserError(N_("This picture cannot be read. Choose a PNG or JPEG picture.")) from None
+    def set_cover(self, year: int, file: Path | None) -> None:
+        """Put a reduced copy of a PNG or JPEG on the cover, or no photo. Raises ``UserError`` for any other file."""
+        name = PicturesService(self._store).add(file, file.name) if file else ""
+        with self._store.write(N_("Cover of the {year} report changed"), year=self._format_year(year)) as unit:
+            mutations.require_draft_version(unit, year).cover = name
 
-        with self._store.write(N_("Photo added to the report of {year}"), year=self._format_year(year)) as unit:
-            chapter = mutations.require_draft_chapter(unit, year, key)
-            digest = store_attachment(unit.session, content, file_name="photo.jpg", media_type="image/jpeg")
-            return unit.add(ReportPhoto(chapter_id=chapter.id, digest=digest)).id
-
-    def set_photo_caption(self, photo_id: int, caption: str) -> None:
-        with self._store.write(N_("Photo caption changed")) as unit:
-            mutations.require_draft_photo(unit, photo_id).caption = collapse_spaces(caption)
-
-    def delete_photo(self, photo_id: int) -> None:
-        with self._store.write(N_("Photo removed from the report")) as unit:
-            unit.delete(mutations.require_draft_photo(unit, photo_id))
+    def save_typed_figures(self, command: SaveTypedFigures) -> None:
+        """Save figures for the drafts of all years. Raises ``UserError`` for a year that the file counts itself."""
+        with self._store.write(N_("Figures of earlier years saved")) as unit:
+            last_year = load_last_typable_year(unit.session, unit.now)
+            records = {(row.year, row.key): row for row in unit.session.scalars(select(TypedFigure))}
+            for (year, key), value in command.values.items():
+                record = records.get((year, key))
+                if value is None:
+                    if record is not None:
+                        unit.delete(record)
+                elif year > last_year:
+                    label = association_queries.load_year_starting_in(unit.session, year).label
+                    raise UserError(N_("The figures for {year} are counted automatically."), year=label)
+                elif record is None:
+                    unit.add(TypedFigure(year=year, key=key, value=value))
+                else:
+                    record.value = value
 
     def save_sentence(self, command: SaveReportSentence) -> None:
         """Save the sentence of a report card.
@@ -233,7 +232,7 @@ class AnnualReportService(BaseService):
             version.assembly_on = meeting.held_on
 
             report = report_versions.load_frozen_report(session, version)
-            if not (report.figures or any(row.is_written for row in load_report_chapters(session, unit.now, report))):
+            if not (report.figures or any(row.text for row in load_report_chapters(session, unit.now, report))):
                 raise UserError(NO_FIGURES, year=report.label)
             store_meeting_report(unit, meeting, report)
 
@@ -253,20 +252,20 @@ class AnnualReportService(BaseService):
     @document_language()
     def write_pdf(self, report: AnnualReport, target: Target) -> int:
         """Write the report as a PDF and return the page count. Raises ``PdfWriteError``."""
-        from secretariat.features.annual_report.documents import write_report_pdf
+        from secretariat.pdf.booklet_pdf import write_booklet_pdf
 
         with self._store.read() as unit:
             document = build_printed_report(unit.session, self._store.clock.now(), report)
-        return write_report_pdf(target, document)
+        return write_booklet_pdf(target, document)
 
     @document_language()
     def write_docx(self, report: AnnualReport, target: Path) -> None:
         """Write the report as a Word document."""
-        from secretariat.features.annual_report.documents import write_report_docx
+        from secretariat.pdf.booklet_docx import write_booklet_docx
 
         with self._store.read() as unit:
             document = build_printed_report(unit.session, self._store.clock.now(), report)
-        write_report_docx(target, document)
+        write_booklet_docx(target, document)
 
     @document_language()
     def write_workbook(self, report: AnnualReport, target: Path, progress: Progress | None = None) -> None:

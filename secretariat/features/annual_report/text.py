@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
@@ -29,6 +30,7 @@ from secretariat.features.annual_report.rules import (
 from secretariat.features.events.rules.events import PLURALS, format_kind_plural
 
 NO_FIGURES = N_("There are no figures for {year}.")
+TYPED_NOTE = N_("* Figure typed by hand, for the whole year.")
 _FULL_TIME_MINUTES = FULL_TIME_HOURS * 60
 _MINUTES_ROUNDED_IN_TILES = 1000 * 60
 _PROVINCE_LABELS = {
@@ -55,6 +57,13 @@ _CLUB_TEXTS = {
     ),
     N_("Share of the dues requested that were paid."): N_("Share of the dues expected that were paid."),
     N_("{share} of the dues requested had been paid by {day}."): N_("{share} of the dues had been paid on {day}."),
+}
+_PRINTED_LABELS = {
+    "came": N_("Members who attended at least one event"),
+    "people": N_("Different people at the events"),
+    "organisations": N_("Different organisations at the events"),
+    "subsidies": N_("Grants cashed during the year"),
+    "sittings": N_("Board and committee meetings"),
 }
 _SECONDARY_TITLES = {
     ReportCard.KINDS: N_("events"),
@@ -115,10 +124,18 @@ def translate_for_report(report: AnnualReport, message: str, **values: object) -
 
 
 def format_figure_definition(report: AnnualReport, figure: IndicatorFigure) -> str:
-    definition = ENROLMENT_DEFINITIONS.get(get_indicator_key(figure.key))
-    if definition and report.counts_enrolments:
-        return _(definition)
-    return translate_for_report(report, figure.indicator.definition)
+    definition = figure.indicator.definition
+    if report.counts_enrolments:
+        definition = ENROLMENT_DEFINITIONS.get(get_indicator_key(figure.key), definition)
+    text = translate_for_report(report, definition)
+
+    for year, is_typed in (
+        (figure.name or report.label, figure.is_typed),
+        (report.compared_label, figure.is_before_typed),
+    ):
+        if is_typed:
+            text += " " + _("The figure for {year} was typed by hand.", year=year)
+    return text
 
 
 def format_card_title(report: AnnualReport, card: ReportCard) -> str:
@@ -136,6 +153,12 @@ def format_card_title(report: AnnualReport, card: ReportCard) -> str:
 def format_figure_label(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Return a figure's label, with provinces instead of départements where they apply."""
     return figure.name or translate_for_report(report, figure.indicator.label)
+
+
+def format_printed_label(report: AnnualReport, figure: IndicatorFigure) -> str:
+    """Return a figure's label as it is understood without the title of its card."""
+    label = _PRINTED_LABELS.get(figure.key)
+    return _(label) if label else format_figure_label(report, figure)
 
 
 def format_secondary_title(card: ReportCard) -> str:
@@ -194,14 +217,15 @@ def format_figure_amount(value: int | None, whole: int | None, unit: FigureUnit,
 
 
 def format_figure_value(report: AnnualReport, figure: IndicatorFigure) -> str:
-    """Format a figure's value for the report's year."""
-    return format_figure_amount(figure.value, figure.whole, figure.unit, report.currency)
+    """Format a figure's value for the report's year, with an asterisk if it was typed."""
+    text = format_figure_amount(figure.value, figure.whole, figure.unit, report.currency)
+    return f"{text}*" if figure.is_typed else text
 
 
 def format_headline_value(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Format a figure's value for a large tile, rounding to the hour from 1,000 hours."""
     if figure.unit is FigureUnit.MINUTES and figure.value >= _MINUTES_ROUNDED_IN_TILES:
-        return format_figure_amount((figure.value + 30) // 60 * 60, None, figure.unit, report.currency)
+        figure = replace(figure, value=(figure.value + 30) // 60 * 60)
     return format_figure_value(report, figure)
 
 
@@ -209,7 +233,8 @@ def format_compared_value(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Format a figure's value in the comparison year; empty if unknown."""
     if figure.before is None or (figure.unit is FigureUnit.RATE and not figure.before_whole):
         return ""
-    return format_figure_amount(figure.before, figure.before_whole, figure.unit, report.currency)
+    earlier = replace(figure, value=figure.before, whole=figure.before_whole, is_typed=figure.is_before_typed)
+    return format_figure_value(report, earlier)
 
 
 def format_compared_value_with_year(report: AnnualReport, figure: IndicatorFigure) -> str:
@@ -237,6 +262,8 @@ def format_figure_change(figure: IndicatorFigure) -> str:
 
 def format_figure_basis(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Describe the base that a figure is computed on: « 155 sur 178 », « 15 événements »."""
+    if figure.is_typed:
+        return _("typed by hand")
     if figure.unit is FigureUnit.RATE and figure.whole:
         return format_line_contribution(
             FigureSourceLine("", amount=figure.value, whole=figure.whole), figure.indicator.of_lines, report.currency
@@ -310,12 +337,14 @@ def format_report_status(report: AnnualReport) -> str:
             year=report.compared_label,
             figures=", ".join(restated),
         )
-    return text
+    return f"{text} {_(TYPED_NOTE)}" if report.has_typed_figures else text
 
 
 def format_figures_note(report: AnnualReport) -> str:
     """State the period of the printed figures, what they are compared with, and whether they are frozen."""
     sentences = [f"{format_report_period(report)}."]
+    if report.value("participations"):
+        sentences.append(_("A participation is one person present at one event."))
     if report.has_comparison and not report.is_whole:
         sentences.append(_("Compared with the same period of {year}.", year=report.compared_label))
     sentences.append(format_report_status(report))

@@ -34,7 +34,6 @@ REPORT_CONTRIBUTION = ReportContribution(
             N_("Volunteer hours"),
             N_("Volunteer hours: the total time recorded for the period."),
             FigureUnit.MINUTES,
-            caption=N_("volunteered"),
         ),
         "full_time": Indicator(
             ReportCard.NETWORK,

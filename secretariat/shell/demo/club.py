@@ -258,6 +258,7 @@ _REPORT_CHAPTERS = (
         text="Chaque sortie propose trois allures\u00a0: balade, randonnée et marche sportive. Les groupes partent ensemble "
         "et se retrouvent à l’arrivée. Les familles et les personnes qui reprennent une activité nous rejoignent ainsi "
         "plus facilement.",
+        picture="Les peupliers du marais",
     ),
     DemoChapter(
         title="Nos projets",

@@ -354,7 +354,7 @@ def test_attaching_a_report_fills_the_expected_document_once_and_is_undone_in_on
 
     (document,) = app.meetings.detail(meeting).documents
     with app.store.read() as unit:
-        text = collapse_spaces(extract_pdf_text(load_attachment_content(unit.session, document.digest or ""), 1))
+        text = collapse_spaces(extract_pdf_text(load_attachment_content(unit.session, document.digest or ""), 2))
     assert "Assemblée générale du 17 juin 2027" in text
     assert "Chiffres définitifs, arrêtés le 1er juin 2027." in text
 
@@ -604,7 +604,7 @@ def test_a_new_file_has_no_figure_for_earlier_years(app: Application, joined_on:
     report = app.annual_report.report(2026)
     assert report.figures == ()
     pdf = io.BytesIO()
-    assert app.annual_report.write_pdf(report, pdf) == 1
+    assert app.annual_report.write_pdf(report, pdf) == 2
     assert "Il n’y a aucun chiffre pour 2026." in extract_pdf_text(pdf.getvalue())
 
     app.annual_report.write_workbook(report, tmp_path / "bilan.xlsx")

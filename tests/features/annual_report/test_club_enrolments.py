@@ -1,6 +1,7 @@
 """Test that a club's report counts the season's enrolments."""
 
 import io
+import re
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -86,6 +87,7 @@ def test_the_paper_gives_members_by_activity_age_sex_and_town(app: Application, 
 
     assert "Piano (2)" in printed
     assert "Moins de 18 ans (2), 18 ans et plus (1), Âge non renseigné (5)" in printed
+    assert re.search(r"par tranche d’âge Âge 2026-2027 0 à 5 ans 0 6 à 11 ans \d .* Âge non renseigné 5", printed)
     assert "Femmes et filles (1), Hommes et garçons (2), Sexe non renseigné (5)" in printed
     assert "Clermont-Ferrand (5), Saint-Rémy (3)" in printed
     assert "venus au moins une fois" not in printed

@@ -69,7 +69,17 @@ def test_switching_a_feature_off_removes_only_its_own_figures_from_a_draft(app: 
         assert app.annual_report.report(year).figures == others
 
     printed = read_pdf(app, app.annual_report.report(year))
-    assert [word for word in ("subvention", "bénévol", "labellis", "signataire", "articles") if word in printed] == []
+    # The accounts still have their category « Subventions ».
+    words = (
+        "subventions reçues",
+        "subventions encaissées",
+        "des subventions",
+        "bénévol",
+        "labellis",
+        "signataire",
+        "articles",
+    )
+    assert [word for word in words if word in printed] == []
 
 
 def test_a_frozen_report_keeps_the_figures_of_features_switched_off_since(app: Application) -> None:
@@ -82,7 +92,7 @@ def test_a_frozen_report_keeps_the_figures_of_features_switched_off_since(app: A
     assert detail.report == frozen
     assert detail.changed == ()
     assert "hours" in list_keys(frozen) - detail.lines.keys()
-    assert "subventions" in read_pdf(app, detail.report)
+    assert "subventions encaissées" in read_pdf(app, detail.report)
 
 
 def test_a_frozen_report_opens_without_the_figure_of_a_feature_that_is_not_installed(app: Application) -> None:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import io
+import re
 from collections.abc import Iterator
 from datetime import date, time, timedelta
 from pathlib import Path
 
 import docx
+import pypdfium2
 import pytest
 from PIL import ExifTags, Image
 from sqlalchemy import delete
@@ -67,21 +69,26 @@ def write_chapter(app: Application, key: str, text: str, title: str = "") -> Non
     app.annual_report.save_chapter(SaveReportChapter(year=YEAR, key=key, title=title, text=text))
 
 
-def add_photo(app: Application, key: str, folder: Path) -> int:
+def write_photo(folder: Path) -> Path:
     exif = Image.Exif()
     exif[ExifTags.Base.Make] = "Marque du téléphone"
     file = folder / "photo.jpg"
     Image.new("RGB", (3000, 2000), "teal").save(file, exif=exif)
-    photo_id = app.annual_report.add_photo(YEAR, key, file)
-    app.annual_report.set_photo_caption(photo_id, "Le chœur [au complet]")
-    return photo_id
+    return file
+
+
+def count_pictures(pdf: bytes) -> list[int]:
+    """Count the pictures of each page."""
+    with pypdfium2.PdfDocument(pdf) as document:
+        return [len(list(page.get_objects([pypdfium2.raw.FPDF_PAGEOBJ_IMAGE]))) for page in document]
 
 
 def test_an_unwritten_report_names_the_events_and_has_no_empty_chapter(app: Application) -> None:
     text = read_pdf_text(app)
     assert "Répétition : 32 séances, du 8 septembre au 13 avril" in text
     assert "Concert *de* Noël : 19 décembre" in text
-    assert [word for word in ("Le mot", "Commissions", "Actions", "En tête", "jamais", " 0 ") if word in text] == []
+    assert [word for word in ("Le mot", "Commissions", "Actions", "En tête", "jamais") if word in text] == []
+    assert " 0 " not in text.partition("Événements par mois")[0]
 
 
 def test_many_different_events_are_grouped_by_kind(app: Application) -> None:
@@ -132,39 +139,72 @@ def test_officers_are_named_unless_they_refuse_publication(app: Application) -> 
     assert "Briand" not in text
 
 
-def test_a_photo_is_resized_stripped_of_its_metadata_and_captioned(app: Application, tmp_path: Path) -> None:
-    add_photo(app, "president", tmp_path)
-    (photo,) = app.annual_report.chapters(app.annual_report.report(YEAR))[0].photos
-    with Image.open(io.BytesIO(photo.content)) as stored:
-        assert stored.width == 1400
+def test_the_cover_shows_a_reduced_photo_without_its_metadata(app: Application, tmp_path: Path) -> None:
+    app.annual_report.set_cover(YEAR, write_photo(tmp_path))
+
+    (content,) = app.pictures.load(app.annual_report.report(YEAR).cover).values()
+    with Image.open(io.BytesIO(content)) as stored:
+        assert stored.width == 1200
         assert dict(stored.getexif()) == {}
-    assert "Le chœur [au complet]" in read_pdf_text(app)
-    assert "Figure" in str(read_tagged_elements(render_pdf(app)))
+    assert count_pictures(render_pdf(app))[0] == 1
+    assert "Rapport d’activité 2026-2027" in collapse_spaces(extract_pdf_text(render_pdf(app), 1))
+
+    app.annual_report.set_cover(YEAR, None)
+    assert not any(count_pictures(render_pdf(app)))
 
 
-def test_a_file_that_is_no_image_is_refused_as_a_photo(app: Application, tmp_path: Path) -> None:
+def test_a_file_that_is_no_image_is_refused_as_a_cover(app: Application, tmp_path: Path) -> None:
     wrong = tmp_path / "notes.jpg"
     wrong.write_text("pas une photo")
     with pytest.raises(UserError, match="PNG ou JPEG"):
-        app.annual_report.add_photo(YEAR, "president", wrong)
+        app.annual_report.set_cover(YEAR, wrong)
 
 
-def test_a_frozen_report_keeps_its_text_lists_and_photos(app: Application, tmp_path: Path) -> None:
+def test_the_table_of_contents_gives_the_page_on_which_each_chapter_starts(app: Application) -> None:
+    for number in range(1, 36):  # more than the page of key figures has room for
+        key = app.annual_report.add_chapter(YEAR)
+        write_chapter(app, key, "Une ligne.\n\n" * (number % 7 + 1), f"Sujet {number}.")
+
+    with pypdfium2.PdfDocument(render_pdf(app)) as document:
+        pages = [collapse_spaces(page.get_textpage().get_text_range()) for page in document]
+    entries = re.findall(r"(Sujet \d+\.) (\d+)", " ".join(pages[1:3]))
+    assert len(entries) == 35
+    assert [title for title, number in entries if f"{title} Une ligne." not in pages[int(number) - 1]] == []
+
+
+def test_the_key_figures_are_left_out_with_their_chapter(app: Application) -> None:
+    assert "Chiffres clés" in read_pdf_text(app)
+    app.annual_report.set_chapter_included(YEAR, "figures", False)
+    assert [text for text in ("Chiffres clés", "par mois") if text in read_pdf_text(app)] == []
+
+
+def test_events_without_attendance_are_charted_by_their_number(app: Application) -> None:
+    text = read_pdf_text(app)
+    assert "Type 2026-2027 Répétitions et entraînements 32 Concerts et spectacles 1" in text
+    assert "Mois sept. oct. nov. déc. janv. févr. mars avr. mai juin 2026-2027 4 4 4 6 4 4 5 2 0 0" in text
+    assert "Événements par mois" in str(read_tagged_elements(render_pdf(app)))
+    assert [title for title in ("Origine des recettes", "au fil des ans", "tranche d’âge") if title in text] == []
+
+
+def test_a_frozen_report_keeps_its_text_lists_charts_and_cover(app: Application, tmp_path: Path) -> None:
     write_chapter(app, "president", "Merci à tous.")
-    photo_id = add_photo(app, "events", tmp_path)
+    app.annual_report.set_cover(YEAR, write_photo(tmp_path))
     app.annual_report.freeze(YEAR)
     frozen = read_pdf_text(app)
 
-    for change in (lambda: write_chapter(app, "president", "Non."), lambda: app.annual_report.delete_photo(photo_id)):
+    for change in (lambda: write_chapter(app, "president", "Non."), lambda: app.annual_report.set_cover(YEAR, None)):
         with pytest.raises(ReportFrozenError):
             change()
 
     add_events(app, "Galette", date(2027, 1, 9))
     app.annual_report.start_new_version(YEAR)
-    assert all(text in read_pdf_text(app) for text in ("Merci à tous.", "Galette", "Le chœur"))
+    assert all(text in read_pdf_text(app) for text in ("Merci à tous.", "Galette", "entraînements 33"))
+    assert count_pictures(render_pdf(app))[0] == 1
 
     write_chapter(app, "president", "Autre chose.")
+    app.annual_report.set_cover(YEAR, None)
     assert read_pdf_text(app, number=1) == frozen
+    assert count_pictures(render_pdf(app, number=1))[0] == 1
 
 
 def test_a_report_frozen_before_chapters_existed_prints_its_figures(app: Application) -> None:
@@ -177,15 +217,24 @@ def test_a_report_frozen_before_chapters_existed_prints_its_figures(app: Applica
     assert "Noël" not in text
 
 
-def test_the_word_file_has_the_paragraphs_and_photos_of_the_pdf(app: Application, tmp_path: Path) -> None:
-    write_chapter(app, "president", "Merci à **tous**.")
-    add_photo(app, "president", tmp_path)
+def test_the_word_file_has_the_texts_figures_and_pictures_of_the_pdf(app: Application, tmp_path: Path) -> None:
+    photo = write_photo(tmp_path)
+    write_chapter(app, "president", f'Merci à **tous**.\n\n![Le chœur]({app.pictures.add(photo, photo.name)} "small")')
+    app.annual_report.set_cover(YEAR, photo)
     file = tmp_path / "rapport.docx"
     app.annual_report.write_docx(app.annual_report.report(YEAR), file)
 
     document = docx.Document(str(file))
     printed = read_pdf_text(app)
-    paragraphs = [collapse_spaces(paragraph.text) for paragraph in document.paragraphs]
-    assert "Merci à tous." in paragraphs
+    paragraphs = [collapse_spaces(paragraph.text) for paragraph in document.element.xpath("//w:p")]
+    assert {"Merci à tous.", "Sommaire", "33", "Concerts et spectacles", "32", "déc."} <= set(paragraphs)
     assert [text for text in paragraphs if text not in printed] == []
-    assert len(document.inline_shapes) == 1
+    assert document.element.xpath("//wp:docPr/@descr") == [
+        "Photo de couverture",
+        "Le chœur",
+        "Événements par type",
+        "Événements par mois",
+    ]
+
+    references = [field.split()[1] for field in document.element.xpath("//w:fldSimple/@w:instr")]
+    assert references == document.element.xpath("//w:bookmarkStart/@w:name") != []

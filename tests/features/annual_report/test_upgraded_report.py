@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import json
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
+import docx
 from python_calamine import CalamineWorkbook
 
 from secretariat.features.annual_report.hookspecs import REPORT_FIGURES
 from secretariat.features.annual_report.indicators import get_indicator_key
 from tests.helpers.cli.runner import Run
+from tests.helpers.stored_formats import unpack_stored_file
 from tests.helpers.version_1_2_0 import load_finalised_report, unpack_file
 
 REPORT = ("report", "--year", "2025")
@@ -55,3 +59,16 @@ def test_retired_figure_is_shown_without_details_and_is_not_called_changed(run: 
     assert "aids" not in report["changed_since"]
     assert details.code != 0
     assert "plus disponible" in details.err
+
+
+def test_the_captioned_photo_of_a_chapter_is_printed_after_the_upgrade(run: Run, tmp_path: Path) -> None:
+    file = unpack_stored_file("cluster-0096", tmp_path)
+    with closing(sqlite3.connect(file)) as connection:
+        (caption,) = connection.execute("SELECT caption FROM report_photo").fetchone()
+
+    result = run("--db", file, "report", "--year", "2026", "--docx", tmp_path / "report.docx")
+
+    assert result.code == 0, result.err
+    document = docx.Document(str(tmp_path / "report.docx"))
+    assert caption in document.element.xpath("//wp:docPr/@descr")
+    assert caption in [paragraph.text for paragraph in document.paragraphs]

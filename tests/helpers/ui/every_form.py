@@ -14,7 +14,7 @@ import secretariat.features.members_tab.ui.contact_death_dialog
 import secretariat.features.members_tab.ui.employer_change_dialog
 import secretariat.ui
 from secretariat.core.i18n import _, for_document, ngettext
-from secretariat.core.routes import CommitteeRoute, CommitteesRoute, DuesRoute, Route
+from secretariat.core.routes import CommitteeRoute, CommitteesRoute, DuesRoute, Route, YearReportRoute
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
     FinanceCategoriesRoute,
@@ -31,6 +31,7 @@ from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesLis
 from secretariat.features.accounts_tab.ui.refund_form import RefundForm
 from secretariat.features.accounts_tab.ui.transaction_form import TransactionForm
 from secretariat.features.accounts_tab.ui.transfer_form import TransferForm
+from secretariat.features.annual_report.ui.typed_figures_dialog import open_typed_figures_dialog
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.ui.shared.signer_question import ask_signer
 from secretariat.features.charters.ui.forms import SignatureForm, build_charter_form
@@ -154,6 +155,14 @@ def edit_a_person_who_is_no_member(window: MainWindow) -> None:
     first_name = open_guardian_dialog(page, person).form.fields["first_name"].control
     if first_name.text() == person.first_name:  # no draft has changed it, and an unchanged form records nothing
         first_name.setText("Essai")
+
+
+def type_earlier_figures(window: MainWindow) -> None:
+    year = window.context.today().year - 4  # before the demonstration's file began
+    call_on_page(window, YearReportRoute(year), lambda page: click_button(page.head.typing_button))
+    members = find_open_form(window).fields[f"members:{year}"].control
+    if not members.text():  # an unchanged form records nothing
+        members.setText("12")
 
 
 def company(window: MainWindow) -> MemberRow:
@@ -532,6 +541,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
             ),
         ),
     ],
+    "report": [(open_typed_figures_dialog, type_earlier_figures)],
     "mail": [(FailedDeliveryRow._open_form, a_refused_address)],
     "pledges": [
         (build_charter_form, lambda window: open_charters_page(window).create_charter()),

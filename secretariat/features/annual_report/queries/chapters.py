@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime
 
@@ -10,9 +10,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _, document_language
-from secretariat.db.attachments import load_attachment_content
 from secretariat.features.annual_report.hookspecs import REPORT_FIGURES, ChapterSource
-from secretariat.features.annual_report.models import ReportChapter, ReportPhoto, ReportVersion
+from secretariat.features.annual_report.models import ReportChapter, ReportVersion
 from secretariat.features.annual_report.queries.activity_chapters import format_actions_completed, format_events_held
 from secretariat.features.annual_report.queries.committee_chapters import (
     format_commissions,
@@ -20,7 +19,7 @@ from secretariat.features.annual_report.queries.committee_chapters import (
     format_president_title,
 )
 from secretariat.features.annual_report.queries.report_context import ReportContext
-from secretariat.features.annual_report.rows import ReportChapterRow, ReportPhotoRow
+from secretariat.features.annual_report.rows import ReportChapterRow
 from secretariat.features.annual_report.rules import FIGURES_CHAPTER, PRESIDENT_CHAPTER, ReportCard, is_own_chapter
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
@@ -51,12 +50,6 @@ def load_chapter_records(session: Session, version: ReportVersion | None) -> lis
     return list(session.scalars(query.order_by(ReportChapter.position, ReportChapter.id)))
 
 
-def load_chapter_photos(session: Session, chapter: ReportChapter) -> Sequence[ReportPhoto]:
-    return session.scalars(
-        select(ReportPhoto).where(ReportPhoto.chapter_id == chapter.id).order_by(ReportPhoto.id)
-    ).all()
-
-
 @document_language()
 def load_chapters(
     session: Session, now: datetime, version: ReportVersion | None, span: AccountingPeriod
@@ -76,12 +69,7 @@ def load_chapters(
         row = ReportChapterRow(key=key, default_title=default_title, listing=listing, card=card)
         if record is None:
             return row
-
-        photos = tuple(
-            ReportPhotoRow(photo.id, photo.caption, load_attachment_content(session, photo.digest))
-            for photo in load_chapter_photos(session, record)
-        )
-        return replace(row, title=record.title, text=record.text, is_included=record.is_included, photos=photos)
+        return replace(row, title=record.title, text=record.text, is_included=record.is_included)
 
     if version is not None and version.frozen_at is not None:
         frozen_rows = tuple(

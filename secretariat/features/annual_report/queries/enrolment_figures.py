@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from datetime import date
+from itertools import pairwise
 from typing import NamedTuple
 
 from sqlalchemy import select
@@ -19,11 +20,12 @@ from secretariat.features.annual_report.queries.figure_builders import (
     iter_recorded_movements,
 )
 from secretariat.features.annual_report.queries.report_context import UNKNOWN, ReportContext
+from secretariat.features.annual_report.rules import AGE_BRACKETS, find_bracket_bound
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.queries.dues_options import load_class_names
 from secretariat.features.members.queries.former_places import load_former_guardian_towns
-from secretariat.features.members.rules.age import is_minor
+from secretariat.features.members.rules.age import compute_age, is_minor
 from secretariat.features.members.rules.members import Gender, infer_gender, read_sex_field
 
 _AGE_LABELS = {"minor": N_("Under 18"), "adult": N_("18 and over"), UNKNOWN: N_("Age not specified")}
@@ -34,6 +36,7 @@ _TOWN_ABBREVIATIONS = {"st": "saint", "ste": "sainte"}
 
 class _Profile(NamedTuple):
     age: str
+    age_band: str
     sex: str
     town: str
 
@@ -49,9 +52,28 @@ def count_enrolments(context: ReportContext, span: AccountingPeriod) -> Iterator
             yield build_count_figure(f"activity:{activity_id}", map(context.build_member_line, pupil_ids), name=name)
 
     profiles = _load_profiles(context, span)
-    yield from _count_groups(context, "age", group_by_key(members, lambda id_: profiles[id_].age), _AGE_LABELS)
-    yield from _count_groups(context, "sex", group_by_key(members, lambda id_: profiles[id_].sex), _SEX_LABELS)
+    yield from _count_groups(
+        context, "age", group_by_key(members, lambda id_: profiles[id_].age), _translate(_AGE_LABELS)
+    )
+    bands = {str(bound): _format_age_band(bound) for bound in AGE_BRACKETS} | {UNKNOWN: _(_AGE_LABELS[UNKNOWN])}
+    by_band: dict[str, list[int]] = {str(bound): [] for bound in AGE_BRACKETS}  # a chart shows the empty ones too
+    by_band |= group_by_key(members, lambda id_: profiles[id_].age_band)
+    yield from _count_groups(context, "age_band", by_band, bands)
+    yield from _count_groups(
+        context, "sex", group_by_key(members, lambda id_: profiles[id_].sex), _translate(_SEX_LABELS)
+    )
     yield from _count_towns(context, {id_: profiles[id_].town for id_ in members})
+
+
+def _translate(labels: Mapping[str, str]) -> dict[str, str]:
+    return {key: _(label) for key, label in labels.items()}
+
+
+def _format_age_band(lower_bound: int) -> str:
+    next_bound = dict(pairwise(AGE_BRACKETS)).get(lower_bound)
+    if next_bound is None:
+        return _("{least} years and over", least=lower_bound)
+    return _("{least} to {most} years", least=lower_bound, most=next_bound - 1)
 
 
 def _count_renewals(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
@@ -85,11 +107,11 @@ def _count_groups(
     context: ReportContext, family: str, groups: Mapping[str, list[int]], labels: Mapping[str, str]
 ) -> Iterator[CountedFigure]:
     """Yield a figure for each group of party ids, in the order of the labels; none if nothing is known."""
-    if groups.keys() == {UNKNOWN}:
+    if not any(party_ids for key, party_ids in groups.items() if key != UNKNOWN):
         return
     for key, label in labels.items():
         if key in groups:
-            yield build_count_figure(f"{family}:{key}", map(context.build_member_line, groups[key]), name=_(label))
+            yield build_count_figure(f"{family}:{key}", map(context.build_member_line, groups[key]), name=label)
 
 
 def _count_towns(context: ReportContext, towns: Mapping[int, str]) -> Iterator[CountedFigure]:
@@ -127,14 +149,16 @@ def _load_profiles(context: ReportContext, span: AccountingPeriod) -> dict[int, 
         town = context.get_town(party_id, span.last_on) or former_guardian_towns.get(party_id, "")
         if not town and guardian_id is not None:
             town = context.get_town(guardian_id, span.last_on)
-        profiles[party_id] = _Profile(_find_age_group(born_on, span.first_on), _find_sex(civility, extra), town)
+        profiles[party_id] = _Profile(*_find_age_groups(born_on, span.first_on), _find_sex(civility, extra), town)
     return profiles
 
 
-def _find_age_group(born_on: date | None, on: date) -> str:
+def _find_age_groups(born_on: date | None, on: date) -> tuple[str, str]:
+    """Return whether somebody is a minor or an adult, and the lower bound of her age bracket."""
     if born_on is None:
-        return UNKNOWN
-    return "minor" if is_minor(born_on, on) else "adult"
+        return UNKNOWN, UNKNOWN
+    bound = find_bracket_bound(max(0, compute_age(born_on, on)), AGE_BRACKETS)
+    return "minor" if is_minor(born_on, on) else "adult", str(bound)
 
 
 def _find_sex(civility: str, custom_values: Mapping[str, object]) -> str:

@@ -24,6 +24,7 @@ class CountedFigure(NamedTuple):
     name: str = ""
     whole: int | None = None
     aside: int | None = None
+    is_typed: bool = False
 
 
 def build_count_figure(

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.annual_report.hookspecs import REPORT_FIGURES
@@ -41,6 +42,7 @@ _CARDS_SHOWING_DISCONTINUED = frozenset(
         ReportCard.CATEGORIES,
         ReportCard.ACTIVITIES,
         ReportCard.MEETINGS,
+        ReportCard.INCOME,
         ReportCard.FUNDERS,
     }
 )
@@ -55,16 +57,23 @@ def compute_report_figures(
     for contribution in REPORT_FIGURES.enabled(context.features):
         sources += contribution.sources
 
-    def count(source: FigureSource, period: AccountingPeriod) -> dict[str, CountedFigure]:
-        return {figure.key: figure for figure in source(context, period) if get_indicator_key(figure.key) in indicators}
+    typed = {period: _list_typed_figures(context, period, indicators) for period in (span, compared)}
 
-    figures: list[IndicatorFigure] = []
+    def count(source: FigureSource, period: AccountingPeriod) -> dict[str, CountedFigure]:
+        counted = {
+            figure.key: figure for figure in source(context, period) if get_indicator_key(figure.key) in indicators
+        }
+        return {} if _contradicts(counted, typed[period]) else counted
+
+    figures: dict[str, IndicatorFigure] = {}
+    earlier: dict[str, CountedFigure] = {}
     lines: dict[str, tuple[FigureSourceLine, ...]] = {}
     for source in (*sources, count_members_by_year):
         counted = count(source, span)
         before = {} if source is count_members_by_year else count(source, compared)  # a trend is not compared
         if not _has_lines(before):
             before = {}
+        earlier |= before
 
         if not _has_lines(counted):
             if span.first_on <= context.coverage.entered_on:
@@ -78,13 +87,43 @@ def compute_report_figures(
             before = _keep_comparable(before, counted, knows_movements=knows_movements)
 
         counted |= _build_discontinued_figures(counted, before)
-        figures += _compare_figures(counted, before)
+        figures |= {figure.key: figure for figure in _compare_figures(counted, before)}
         lines |= {key: figure.lines for key, figure in counted.items()}
-    return _sort_figures(figures), lines
+
+    for key, figure in typed[span].items():
+        figures[key] = _add_comparison(figure, earlier)
+        lines[key] = ()
+    for key in figures.keys() & typed[compared].keys():
+        figures[key] = replace(figures[key], before=typed[compared][key].value, before_aside=None, is_before_typed=True)
+    return _sort_figures(figures.values()), lines
+
+
+def _list_typed_figures(
+    context: ReportContext, span: AccountingPeriod, counted_keys: Collection[str]
+) -> dict[str, CountedFigure]:
+    """Return by key what was typed for a year. Only its members and jobs compare with a part of another year."""
+    is_whole = span == AccountingPeriod.from_months(span.first_on, 12)
+    values = {
+        key: value
+        for (year, key), value in context.typed_figures.items()
+        if year == span.first_on.year and key in counted_keys and (is_whole or key in ("members", "jobs"))
+    }
+    if "income" in values and "expenses" in values:
+        values["result"] = values["income"] - values["expenses"]
+    return {key: CountedFigure(key, value, (), is_typed=True) for key, value in values.items()}
+
+
+def _contradicts(counted: dict[str, CountedFigure], typed: dict[str, CountedFigure]) -> bool:
+    """Return whether a typed total differs from what a source counted, whose other figures are then incomplete too.
+
+    Events that were entered without any attendance still count.
+    """
+    differing = [counted[key] for key in counted.keys() & typed.keys() if counted[key].value != typed[key].value]
+    return any(figure.value or figure.key != "participations" for figure in differing)
 
 
 def _has_lines(figures: dict[str, CountedFigure]) -> bool:
-    return any(figure.lines for figure in figures.values())
+    return any(figure.lines or figure.is_typed for figure in figures.values())
 
 
 def _keep_headline_figures(figures: dict[str, CountedFigure]) -> dict[str, CountedFigure]:
@@ -144,6 +183,7 @@ def _add_comparison(counted: CountedFigure, before: dict[str, CountedFigure]) ->
         before=previous_value,
         before_whole=previous.whole if previous else None,
         before_aside=previous.aside if previous else None,
+        is_typed=counted.is_typed,
     )
 
 

@@ -134,15 +134,16 @@ def count_members_by_year(context: ReportContext, span: AccountingPeriod) -> Ite
 
     counts: list[CountedFigure] = []
     for period in (*earlier_years, span):
-        if not context.knows_members(period):
-            continue
-        members = context.members(period)
-        if members or counts:  # the trend starts at the first year that had members
-            lines = map(context.build_member_line, members)
-            name = format_report_year(period.first_on)
-            counts.append(build_count_figure(f"year:{period.first_on.year}", lines, name=name))
+        year = period.first_on.year
+        name = format_report_year(period.first_on)
+        typed = context.typed_figures.get((year, "members"))
+        if typed is not None:
+            counts.append(CountedFigure(f"year:{year}", typed, (), name, is_typed=True))
+        elif context.knows_members(period) and ((members := context.members(period)) or counts):
+            # The trend starts at the first year that had members.
+            counts.append(build_count_figure(f"year:{year}", map(context.build_member_line, members), name=name))
 
-    if len(counts) > 1 and context.knows_members(span):
+    if len(counts) > 1 and counts[-1].key == f"year:{span.first_on.year}":
         yield from counts
 
 

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import departement_name
+from secretariat.features.annual_report.models import TypedFigure
 from secretariat.features.annual_report.queries.counted_records import MembershipDates, load_membership_dates
 from secretariat.features.annual_report.rules import FigureSourceLine, SourceLineKind
 from secretariat.features.association.queries import load_association, load_enabled_features, load_member_kind
@@ -67,6 +68,11 @@ class ReportContext:
     def unpublished_ids(self) -> set[int]:
         """Return the ids of the parties who object to the publication of their name."""
         return set(load_publication_withdrawals(self.session))
+
+    @cached_property
+    def typed_figures(self) -> dict[tuple[int, str], int]:
+        """Return the figures typed for earlier years, by (starting year, key)."""
+        return {(row.year, row.key): row.value for row in self.session.scalars(select(TypedFigure))}
 
     def is_person(self, party_id: int) -> bool:
         """Return whether a party is a person or a sole trader."""

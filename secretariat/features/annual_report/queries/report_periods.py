@@ -13,6 +13,7 @@ from secretariat.features.annual_report.queries.counted_records import load_year
 from secretariat.features.annual_report.text import format_report_year
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 
 
 def to_association_date(session: Session, instant: datetime) -> date:
@@ -33,3 +34,9 @@ def load_elapsed_span(session: Session, year: int, today: date) -> AccountingPer
             N_("{year} has not started. Choose this year or an earlier one."), year=format_report_year(span.first_on)
         )
     return AccountingPeriod(span.first_on, min(span.last_on, today))
+
+
+def load_last_typable_year(session: Session, now: datetime) -> int:
+    """Return the last year for which figures can be typed: it is over, and the file began during it or later."""
+    first_year = find_association_year(session, load_member_coverage(session, now).entered_on)
+    return min(first_year, find_association_year(session, to_association_date(session, now)) - 1)

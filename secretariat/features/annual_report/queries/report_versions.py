@@ -17,7 +17,7 @@ from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, for_document
 from secretariat.features.annual_report.card_sentences import suggest_card_sentence
 from secretariat.features.annual_report.indicators import get_all_indicators, get_indicator_key, list_indicators
-from secretariat.features.annual_report.models import ReportFigure, ReportText, ReportVersion
+from secretariat.features.annual_report.models import ReportFigure, ReportText, ReportVersion, TypedFigure
 from secretariat.features.annual_report.queries.counted_records import load_year_span
 from secretariat.features.annual_report.queries.figures import compute_report_figures
 from secretariat.features.annual_report.queries.report_assemblies import find_next_report_assembly
@@ -25,6 +25,7 @@ from secretariat.features.annual_report.queries.report_context import ReportCont
 from secretariat.features.annual_report.queries.report_periods import (
     find_association_year,
     load_elapsed_span,
+    load_last_typable_year,
     to_association_date,
 )
 from secretariat.features.annual_report.rows import (
@@ -36,6 +37,7 @@ from secretariat.features.annual_report.rows import (
 )
 from secretariat.features.annual_report.rules import (
     CARDS_WITH_SENTENCE,
+    CHARTED_YEARS,
     ENROLMENT_INDICATORS,
     FINANCIAL_TOTALS,
     FigureSourceLine,
@@ -136,6 +138,8 @@ def load_frozen_report(session: Session, version: ReportVersion) -> AnnualReport
         ReportFigure.before,
         ReportFigure.before_whole,
         ReportFigure.before_aside,
+        ReportFigure.is_typed,
+        ReportFigure.is_before_typed,
     )
     rows = session.execute(query.where(ReportFigure.report_id == version.id).order_by(ReportFigure.id))
     figures = [IndicatorFigure(**row._mapping) for row in rows if get_indicator_key(row.key) in get_all_indicators()]
@@ -203,7 +207,16 @@ def load_report_detail(
         years=_list_selectable_years(session, year, today),
         versions=_list_version_choices(session, versions),
         assembly=assembly if assembly is not None and assembly.year == year else None,
+        typable_years=_list_typable_years(session, now, displayed),
+        typed_figures={(row.year, row.key): row.value for row in session.scalars(select(TypedFigure))},
     )
+
+
+def _list_typable_years(session: Session, now: datetime, report: AnnualReport) -> tuple[tuple[int, str], ...]:
+    last_year = load_last_typable_year(session, now)
+    years = sorted({report.compared_year, *range(report.year - CHARTED_YEARS + 1, report.year + 1)}, reverse=True)
+    first_on = report.span.first_on
+    return tuple((year, format_report_year(first_on.replace(year=year))) for year in years if year <= last_year)
 
 
 def _iter_changed_keys(
@@ -215,8 +228,9 @@ def _iter_changed_keys(
 
     # A version frozen before some figures existed has not changed for lack of them.
     compared_keys = counted_keys if displayed.counts_enrolments else counted_keys - ENROLMENT_INDICATORS
+    compared_keys -= {*FINANCIAL_TOTALS, "source", "age_band"} - set(map(get_indicator_key, displayed_values))
     for key in displayed_values | current_values:
-        if get_indicator_key(key) not in compared_keys or (key in FINANCIAL_TOTALS and key not in displayed_values):
+        if get_indicator_key(key) not in compared_keys:
             continue
         if displayed_values.get(key, (0, 0)) != current_values.get(key, (0, 0)):
             yield key
@@ -306,6 +320,7 @@ def _build_report(
     return replace(
         report,
         number=version.number,
+        cover=version.cover,
         names_firms=version.names_firms,
         counts_managers=version.counts_managers,
         approved_on=version.approved_on,
@@ -343,11 +358,15 @@ def _load_sentences(session: Session, version: ReportVersion) -> dict[ReportCard
 
 
 def _find_first_offered_year(session: Session, this_year: int) -> int:
-    """Return the earliest year with a report or an event, and six years at least.
+    """Return the earliest year with a report, an event or typed figures, and six years at least.
 
     An association of persons is offered only the years of which the file knows something.
     """
-    years = [this_year, session.scalar(select(func.min(ReportVersion.year)))]
+    years = [
+        this_year,
+        session.scalar(select(func.min(ReportVersion.year))),
+        session.scalar(select(func.min(TypedFigure.year))),
+    ]
     if (first_event := session.scalar(select(func.min(Event.starts_at)))) is not None:
         years.append(find_association_year(session, to_association_date(session, first_event)))
 

@@ -15,11 +15,11 @@ from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.features.annual_report.chapter_listing import format_chapter_listing
+from secretariat.features.annual_report.chapter_listing import format_chapter_preview
 from secretariat.features.annual_report.commands import SaveReportChapter
 from secretariat.features.annual_report.rows import AnnualReport, ReportChapterRow
 from secretariat.features.annual_report.rules import PRESIDENT_CHAPTER, is_own_chapter
-from secretariat.features.annual_report.ui.photo_line import ReportPhotoLine
+from secretariat.features.annual_report.ui.cover_line import ReportCoverLine
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -28,8 +28,6 @@ from secretariat.ui.spell_checker import SpellChecker
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
-    clear_layout,
-    column,
     divider_line,
     icon_button,
     label,
@@ -77,8 +75,7 @@ class ReportChapterEditor(QWidget):
         self._is_filling = False
 
         self._timer = QTimer(self, singleShot=True, interval=_AUTOSAVE_DELAY_MS)
-        self._timer.timeout.connect(self._save_drafts)
-        self.photo_lines: dict[int, ReportPhotoLine] = {}
+        self._timer.timeout.connect(self.save_pending)
         self.setLayout(row(self._build_list(), divider_line(vertical=True), (self._build_form(), 1), spacing=0))
 
     def _build_list(self) -> QWidget:
@@ -95,6 +92,8 @@ class ReportChapterEditor(QWidget):
         )
 
         panel = Panel("surface", margins=(12,), spacing=8)
+        self.cover = ReportCoverLine(self._context)
+        panel.add(self.cover, divider_line())
         panel.add((self.chapter_list, 1), row(self.add_button, None, self.up_button, self.down_button, spacing=2))
         panel.setFixedWidth(max(290, panel.minimumSizeHint().width()))
         return panel
@@ -126,11 +125,10 @@ class ReportChapterEditor(QWidget):
         self._note = label("", "small", wrap=True)
         self.listing = with_accessible_name(RichTextEdit(), _("Added automatically"))
         self.listing.setReadOnly(True)
-        self._photos = column(spacing=6)
 
         form = Panel("surface", margins=(16, 12, 16, 12), spacing=8)
         form.add(row((self.title, 1), self.included, self.delete_button, spacing=12), self.conflict_bar, self._tools)
-        form.add((self.text, 1), self._note, (self.listing, 2), self._photos)
+        form.add((self.text, 1), self._note, (self.listing, 2))
 
         for widget in (self.conflict_bar, self.listing, self.delete_button):
             widget.hide()
@@ -142,6 +140,7 @@ class ReportChapterEditor(QWidget):
 
     def show_report(self, report: AnnualReport) -> None:
         """Load and show the chapters of a report."""
+        self.cover.show_report(report)
         self._live.set_query(
             lambda app: app.annual_report.chapters(report),
             partial(self._show, report),
@@ -172,13 +171,13 @@ class ReportChapterEditor(QWidget):
         if is_just_added:
             self.title.setFocus()
         if not self._timer.isActive():
-            self._save_drafts()  # left by an earlier run
+            self.save_pending()  # left by an earlier run
 
     def _format_list_entry(self, report: AnnualReport, chapter: ReportChapterRow) -> str:
         title = chapter.heading or _("Untitled chapter")
         if not chapter.is_included:
             return _("{title} (left out)", title=title)
-        is_empty = not (chapter.is_written or format_chapter_listing(report, self._chapters, chapter))
+        is_empty = not (chapter.text or format_chapter_preview(report, self._chapters, chapter))
         return _("{title} (empty)", title=title) if is_empty else title
 
     def _get_chapter(self) -> ReportChapterRow:
@@ -206,7 +205,6 @@ class ReportChapterEditor(QWidget):
         self._fill_fields(chapter, is_editable=is_editable)
         self._update_controls(chapter, is_editable=is_editable)
         self._show_listing(self._report, chapter)
-        self._show_photos(chapter, is_editable=is_editable)
 
     def _fill_fields(self, chapter: ReportChapterRow, *, is_editable: bool) -> None:
         """Show the chapter's unsaved draft if there is one, else its stored title and text."""
@@ -243,7 +241,7 @@ class ReportChapterEditor(QWidget):
 
     def _show_listing(self, report: AnnualReport, chapter: ReportChapterRow) -> None:
         """Show what the program adds to the chapter, and the note above it."""
-        listing = format_chapter_listing(report, self._chapters, chapter)
+        listing = format_chapter_preview(report, self._chapters, chapter)
         if listing != self._shown_listing:
             self._shown_listing = listing
             self.listing.set_markdown(listing)
@@ -256,19 +254,6 @@ class ReportChapterEditor(QWidget):
         else:
             note = _("Your text is saved automatically. An empty chapter is not printed.")
         self._note.setText(note)
-
-    def _show_photos(self, chapter: ReportChapterRow, *, is_editable: bool) -> None:
-        shown = [(photo_id, not line.caption.isReadOnly()) for photo_id, line in self.photo_lines.items()]
-        if shown != [(photo.id, is_editable) for photo in chapter.photos]:
-            clear_layout(self._photos)
-            self.photo_lines = {
-                photo.id: ReportPhotoLine(self._context, photo, is_editable=is_editable) for photo in chapter.photos
-            }
-            for line in self.photo_lines.values():
-                self._photos.addWidget(line)
-
-        for photo in chapter.photos:
-            self.photo_lines[photo.id].show_photo(photo)
 
     # Saving
 
@@ -292,12 +277,6 @@ class ReportChapterEditor(QWidget):
 
     def save_pending(self) -> None:
         """Save at once what was typed. Actions started afterwards see it, because the database runs them in order."""
-        if self._context.app is not None:
-            for line in self.photo_lines.values():
-                line.save_caption()
-            self._save_drafts()
-
-    def _save_drafts(self) -> None:
         self._timer.stop()
         if not self._is_editable or self._context.app is None:
             return
@@ -362,7 +341,7 @@ class ReportChapterEditor(QWidget):
         self._conflicts.discard(name)
         if keeps_mine and (draft := drafts.get(name)) is not None:
             drafts.save(name, draft | {"over_title": chapter.title, "over_text": chapter.text})
-            self._save_drafts()
+            self.save_pending()
         else:
             drafts.discard(name)
         self._show_chapter()

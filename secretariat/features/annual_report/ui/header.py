@@ -66,13 +66,22 @@ class ReportHeader(PageHeader):
         self.add_actions(self.more_button, self.pdf_button)
         self.add_main_action(self.attach_button)
 
-        hint = ElidedLabel(_("Click a figure to see its details."), "small")
-        self.figure_tools = wrap_layout(row((hint, 1), self.changed_button, self.compared_combo))
-        views = row(self.views, (self.figure_tools, 1000), None, spacing=12, margins=(16, 4, 16, 4))
+        self._hint = ElidedLabel("", "small")
+        self.typing_button = button(
+            _("Figures of earlier years…"), "link", icon="edit", compact=True, needs=Permission.COMMON
+        )
+        self.figure_tools = wrap_layout(row((self._hint, 1), self.changed_button, self.compared_combo))
+        views = row(self.views, (self.figure_tools, 1000), None, self.typing_button, spacing=12, margins=(16, 4, 16, 4))
         self.view_bar = Panel("surface", margins=(0,), spacing=0)
         self.view_bar.add(views, divider_line())
 
-        for widget in (self.changed_button, self.compared_combo, self.attach_button, self.figure_tools):
+        for widget in (
+            self.changed_button,
+            self.compared_combo,
+            self.attach_button,
+            self.figure_tools,
+            self.typing_button,
+        ):
             widget.hide()
 
     def show_detail(self, detail: ReportDetail) -> None:
@@ -87,6 +96,10 @@ class ReportHeader(PageHeader):
             _("{changed} · See", changed=reports_text.format_changed_figure_count(len(detail.changed)))
         )
         self.changed_button.setVisible(bool(detail.changed))
+
+        hint = _("Click a figure to see its details.")
+        self._hint.setText(f"{hint} {_(reports_text.TYPED_NOTE)}" if report.has_typed_figures else hint)
+        self.typing_button.setVisible(report.frozen_on is None and bool(detail.typable_years))
 
         earlier = [(year, _("compared with {year}", year=name)) for year, name in detail.years if year < report.year]
         self.compared_combo.set_options(earlier)

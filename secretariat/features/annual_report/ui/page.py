@@ -22,6 +22,7 @@ from secretariat.features.annual_report.ui.chapter_editor import ReportChapterEd
 from secretariat.features.annual_report.ui.drill_down import CHANGED, DrillDownPanel
 from secretariat.features.annual_report.ui.figure_cards import ReportCardGrid
 from secretariat.features.annual_report.ui.header import FIGURES_VIEW, TEXT_VIEW, ReportHeader, find_assembly_to_attach
+from secretariat.features.annual_report.ui.typed_figures_dialog import open_typed_figures_dialog
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -73,6 +74,7 @@ class ReportPage(Page):
             (head.changed_button, lambda: self.open_drill_down(CHANGED)),
             (head.years_button, lambda: self._open_menu(head.years_button, self.build_years_menu)),
             (head.more_button, lambda: self._open_menu(head.more_button, self.build_more_menu)),
+            (head.typing_button, self.type_figures),
             (head.pdf_button, self.show_pdf),
             (head.attach_button, self.attach_to_assembly),
         ):
@@ -315,6 +317,10 @@ class ReportPage(Page):
 
         self.editor.save_pending()
         act(self.context, lambda _progress: call(), owner=self, on_done=on_done)
+
+    def type_figures(self) -> None:
+        if self.detail is not None:
+            open_typed_figures_dialog(self, self.detail)
 
     def _confirm_freeze(self, report: AnnualReport, verb: str) -> bool:
         """Ask for confirmation if the year is not over or a sentence quotes outdated figures."""

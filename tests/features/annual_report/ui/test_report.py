@@ -22,6 +22,7 @@ from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.shell.ui.main_window import MainWindow
+from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.screens import assembly, get_app
 from tests.helpers.ui.screens_steps import walk
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -275,18 +276,12 @@ def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
     (chapter,) = (chapter for chapter in service.chapters(service.report(year)) if chapter.title == "Cap")
     assert re.fullmatch(r'Oui\n\n!\[Le cap\]\(picture:\w+ "medium"\)\n\nBien', chapter.text)
 
-    service.add_photo(year, chapter.key, tmp_path / "photo.png")
-    settle(demo_window)
-    (line,) = page.editor.photo_lines.values()
-    user.click(line.caption)
-    user.type("Vue")
-
     page.editor.text.setFocus()
     user.type(" !")
     export(page, "Le rapport, pour Word")
     settle(demo_window)
     paragraphs = [paragraph.text for paragraph in docx.Document(str(tmp_path / "rapport.docx")).paragraphs]
-    assert paragraphs[paragraphs.index("Cap") :][:6] == ["Cap", "Oui", "", "Bien !", "", "Vue"]
+    assert paragraphs[paragraphs.index("Cap") :][:4] == ["Cap", "Oui", "", "Bien !"]
     assert not [name for name in demo_window.context.drafts.names() if name.startswith("report:")]
 
 
@@ -324,3 +319,40 @@ def test_a_chapter_changed_by_a_colleague_keeps_both_texts_until_one_is_chosen(
     user.click(editor.keep_button)
     assert not editor.conflict_bar.isVisible()
     assert service.chapters(report)[0].text == "De moi"
+
+
+def test_a_cover_photo_is_chosen_shown_and_removed(
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
+) -> None:
+    demo_window.go_to(YearReportRoute())
+    cover = get_report_page(demo_window).editor.cover
+    Image.new("RGB", (90, 60), "red").save(tmp_path / "photo.png")
+    demo_window.context.ask_open = lambda *_args: tmp_path / "photo.png"
+
+    user.click(cover.choose_button)
+    settle(demo_window)
+    assert cover.thumbnail.pixmap().toImage().pixelColor(5, 5).name() == "#ff0000"
+
+    user.click(cover.remove_button)
+    page = get_report_page(demo_window)
+    assert page.detail is not None
+    assert page.detail.report.cover == ""
+    assert not cover.thumbnail.isVisible()
+
+
+def test_figures_typed_for_an_earlier_year_are_shown_as_typed(demo_window: MainWindow, user: SimulatedUser) -> None:
+    year = get_app(demo_window).today.year - 5
+    demo_window.go_to(YearReportRoute(year))
+    page = get_report_page(demo_window)
+
+    user.click(page.head.typing_button)
+    form = find_open_form(demo_window)
+    for key, text in (("members", "120"), ("hours", "300"), ("income", "1 250,5")):
+        user.click(form.fields[f"{key}:{year}"].control)
+        user.type(text)
+    user.press("Ctrl+Return")
+    settle(demo_window)
+
+    assert page.detail is not None
+    assert page.detail.typed_figures == {(year, "members"): 120, (year, "hours"): 18_000, (year, "income"): 1250_50}
+    assert page.cards.tiles["members"].figure.whole_text() == "120*"
