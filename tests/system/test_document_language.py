@@ -27,6 +27,7 @@ from secretariat.features.dashboard.handover import prepare_handover
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.documents.badges import write_badges
 from secretariat.features.evoting.service import EvotingService
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.templates import build_template_sample, list_letter_templates
@@ -88,6 +89,7 @@ PAPERS: dict[str, Callable[[Application, Path], object]] = {
     "hand-over.pdf": lambda app, file: prepare_handover(app, file.parent, "").replace(file),
     "finances.pdf": lambda app, file: app.ledger.write_report_pdf(app.ledger.report(YEAR), file),
     "finances.xlsx": lambda app, file: app.ledger.write_report_workbook(app.ledger.report(YEAR), file),
+    "grant.pdf": lambda app, file: app.service(GrantsService).write_statement_pdf(1, file),
     "accountant.zip": lambda app, file: app.closing.export_archive(file, app.closing.accounts(None).span),
     "activity.pdf": lambda app, file: app.annual_report.write_pdf(app.annual_report.report(YEAR), file),
     "activity.docx": lambda app, file: app.annual_report.write_docx(app.annual_report.report(YEAR), file),

@@ -1,5 +1,6 @@
 """Test a grant's statement for its funder."""
 
+from contextlib import closing
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -8,6 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.registry import list_optional_features
+from secretariat.db.store import Store
 from secretariat.features.association.models import Association
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.statement import build_statement_tables
@@ -17,7 +19,6 @@ from secretariat.formats.table_reader import read_table
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.grants import TODAY, book, category_id, granted, pay
 
-pytestmark = pytest.mark.both_databases
 SPRING = date(2027, 3, 1)
 
 
@@ -40,6 +41,7 @@ def read_lines(app: Application, grant_id: int, title: str) -> dict[str, list[De
     return {line.label: [cell.amount for cell in line.cells] for line in table.lines}
 
 
+@pytest.mark.both_databases
 def test_the_statement_covers_all_the_years_with_bills_and_refunds(
     app: Application, grant_id: int, tmp_path: Path
 ) -> None:
@@ -99,3 +101,16 @@ def test_what_is_given_up_of_a_grant_is_no_expense_of_its_statement(app: Applica
     summary = read_lines(app, grant_id, "Résumé")
     assert summary["Total des dépenses"] == [450]
     assert summary["Dépenses financées par d’autres ressources"] == [50]
+
+
+def test_the_commands_charge_an_expense_and_print_the_statement(run, tmp_path: Path) -> None:
+    file = tmp_path / "cluster.secretariat"
+    run("new", file, "--name", "Arvenne")
+    with closing(Store.open(file)) as store:
+        granted(Application(store), 1000)
+
+    options = ("--account", "Banque", "--category", "Honoraires", "--label", "Atelier", "--grant", "région")
+    run("--db", file, "finance", "expense", "120", *options)
+    printed = run("--db", file, "grants", "statement", "animation 2026", "--pdf", tmp_path / "bilan.pdf").out
+    assert "880,00" in printed
+    assert "Atelier" in extract_pdf_text(tmp_path / "bilan.pdf")

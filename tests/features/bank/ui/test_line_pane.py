@@ -13,6 +13,7 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.line_match_pane import LineMatchPane
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
+from secretariat.features.members.models import Activity
 from secretariat.shell.ui.main_window import MainWindow
 from tests.helpers.club_year import record
 from tests.helpers.services.bank_sample import import_bank_lines
@@ -51,6 +52,22 @@ def test_a_split_offers_dues_once(demo_window: MainWindow, user: SimulatedUser) 
     kind = pane.split_card.editors[0].kind
     texts = [kind.itemText(index) for index in range(kind.count())]
     assert [text for text in texts if text.startswith("Cotisation")] == ["Cotisation"]
+
+
+def test_a_line_can_be_an_expense_of_a_class(demo_window: MainWindow, user: SimulatedUser, app: Application) -> None:
+    with app.store.write("Sample") as unit:
+        unit.add(Activity(name="Jazz"))
+    pane = open_line(demo_window, user, "VIR PROFESSEUR;17,00;")
+    pane.setFocus()
+    user.press("R")
+    editor = pane.split_card.editors[0]
+    editor.kind.setCurrentIndex(editor.kind.findText("Honoraires"))
+    editor.part_field.setCurrentIndex(editor.part_field.findText("Jazz"))
+    user.press("Ctrl+Return")
+    user.wait(READ_MS)
+
+    first_part = app.ledger.report().breakdown.parts[0]
+    assert (first_part.name, first_part.expenses) == ("Jazz", 17)
 
 
 def test_equal_cheques_are_ticked_by_the_user(demo_window: MainWindow, user: SimulatedUser, app: Application) -> None:

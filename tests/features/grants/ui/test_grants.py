@@ -15,11 +15,11 @@ from secretariat.features.ledger.rules.kinds import AccountingBasis
 from secretariat.shell.ui.main_window import MainWindow
 from secretariat.ui.kit.list_page import ListPage
 from tests.helpers.services.grants import granted
-from tests.helpers.ui.forms import find_open_form
+from tests.helpers.ui.forms import close_dialogs, find_open_form
 from tests.helpers.ui.grants import show_grants
 from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import open_on_blank_page, settle
+from tests.helpers.ui.windows import open_on_blank_page, preview_shown, settle
 
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
 
@@ -88,6 +88,16 @@ def test_a_payment_is_proposed_for_the_first_year_and_may_pay_the_next(demo_wind
         choose_action(demo_window, page.grants, "Saisir un versement")
         save_payment(demo_window, amount)
         assert page.grants.list.table.current_row().received == received
+
+
+def test_a_grant_prints_its_statement_and_lists_its_expenses(demo_window: MainWindow) -> None:
+    page = show_grants(demo_window, 1)
+    choose_action(demo_window, page.grants, "Compte rendu financier (PDF)")
+    assert preview_shown().preview.page_count == 1
+    close_dialogs(demo_window)
+
+    choose_action(demo_window, page.grants, "Voir les dépenses")
+    assert [line.expense for line in demo_window.current_page().transactions.rows] == [84_000, 84_000]
 
 
 def test_a_file_is_added_to_a_grant(demo_window: MainWindow, user: SimulatedUser, tmp_path: Path) -> None:
