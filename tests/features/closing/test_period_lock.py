@@ -312,8 +312,9 @@ def test_no_amount_or_date_of_a_locked_row_can_change_and_no_locked_row_can_be_d
         unit.add(ReceivableAdjustment(receivable_id=1, kind=AdjustmentKind.COMPLEMENT, amount=one, noted_on=JUNE))
         unit.add(Instalment(due_id=1, due_on=JUNE, amount=one, agreed_on=JUNE))
         amounts = {"net": one, "tax": one, "taxation": Taxation.VAT}
+        particulars = {"name": "Caillou", "parties": [], "lines": []}
         for number in ("FAC-1", "FAC-2"):
-            unit.add(Invoice(number=number, party_id=1, particulars={}, **dates, **amounts))
+            unit.add(Invoice(number=number, party_id=1, particulars=particulars, **dates, **amounts))
         unit.add(InvoiceItem(invoice_id=2, receivable_id=1, net=one, tax=one))
 
     lock_2027(app, clock)
