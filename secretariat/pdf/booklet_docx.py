@@ -17,7 +17,7 @@ from secretariat.core.i18n import _
 from secretariat.pdf import bar_charts
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.booklet import KEY_FIGURES_PER_ROW, BarChart, Booklet, KeyFigure
-from secretariat.pdf.booklet_pdf import COVER_PHOTO_HEIGHT
+from secretariat.pdf.booklet_pdf import COVER_PHOTO_HEIGHT, TILE_GAP, TILE_WIDTH, fit_value_size
 from secretariat.pdf.colours import choose_fill_colours
 from secretariat.pdf.docx_elements import (
     add_grid,
@@ -34,7 +34,6 @@ from secretariat.pdf.image_sanitizing import open_picture
 from secretariat.pdf.styles import HAIRLINE, PANEL, TEXT_WIDTH
 
 _COVER_PIXELS_PER_MM = 7
-_TILE_GAP = 4.0
 _CONTENTS_STYLE = "toc 1"
 
 
@@ -116,16 +115,15 @@ class _BookletLayout(DocxLayout):
             self._add_contents()
 
     def _add_tiles(self, figures: Sequence[KeyFigure]) -> None:
-        width = (TEXT_WIDTH + _TILE_GAP) / KEY_FIGURES_PER_ROW - _TILE_GAP
-        widths = [width, _TILE_GAP] * KEY_FIGURES_PER_ROW
+        widths = [TILE_WIDTH, TILE_GAP] * KEY_FIGURES_PER_ROW
         cells = add_grid(self.file, 1, widths[:-1], padding=1.8).rows[0].cells
         for cell, figure in zip(cells[::2], figures, strict=False):
             rule_cell(cell, "left", self._fill, weight=3.0)
             shade_cell(cell, PANEL)
-            add_text(cell.paragraphs[0], figure.value, is_bold=True, size=18.0)
+            add_text(cell.paragraphs[0], figure.value, is_bold=True, size=int(fit_value_size(figures)))
             add_text(cell.add_paragraph(), figure.label, size=9.5)
             add_text(cell.add_paragraph(), figure.comparison, size=8.5)
-        set_spacer(self.file.add_paragraph(), _TILE_GAP)
+        set_spacer(self.file.add_paragraph(), TILE_GAP)
 
     def _add_contents(self) -> None:
         """Add the table of contents. Only the word processor knows the page numbers, and fills them in on opening."""

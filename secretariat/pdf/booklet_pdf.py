@@ -37,7 +37,9 @@ _COVER_TOP = 58.0  # under the logo and the name
 _COVER_PANEL_HEIGHT = 76.0
 _EMBLEM_SIDE = 22.0
 _TILE_HEIGHT = 31.0
-_TILE_GAP = 4.0
+TILE_GAP = 4.0
+TILE_WIDTH = (TEXT_WIDTH + TILE_GAP) / KEY_FIGURES_PER_ROW - TILE_GAP
+_TILE_TEXT_WIDTH = TILE_WIDTH - 8.0
 _MAX_UNBROKEN_ROWS = 15
 
 
@@ -150,28 +152,29 @@ def _lay_out_front(booklet: Booklet, entries: Sequence[tuple[str, int]]) -> list
     return [Block(tuple(strips))]
 
 
-def _build_tiles(figures: Sequence[KeyFigure], accent: str) -> Strip:
-    width = (TEXT_WIDTH + _TILE_GAP) / KEY_FIGURES_PER_ROW - _TILE_GAP
-    text_width = width - 8.0
-    # Amounts of one row are read together, so they have one size.
-    value_size = min(fit_lines(figure.value, Face.BOLD, 24.0, 9.0, text_width, 1).size for figure in figures)
+def fit_value_size(figures: Sequence[KeyFigure]) -> float:
+    """Return the font size of a row of key figures, which are read together: that at which the longest fits."""
+    return min(fit_lines(figure.value, Face.BOLD, 24.0, 9.0, _TILE_TEXT_WIDTH, 1).size for figure in figures)
 
+
+def _build_tiles(figures: Sequence[KeyFigure], accent: str) -> Strip:
+    value_size = fit_value_size(figures)
     boxes: list[PlacedBox] = []
     texts = []
     for index, figure in enumerate(figures):
-        x = MARGIN + index * (width + _TILE_GAP)
+        x = MARGIN + index * (TILE_WIDTH + TILE_GAP)
         boxes += (
-            PlacedBox(x, 0.0, width, _TILE_HEIGHT, fill=PANEL),
+            PlacedBox(x, 0.0, TILE_WIDTH, _TILE_HEIGHT, fill=PANEL),
             PlacedBox(x, 0.0, 1.2, _TILE_HEIGHT, fill=choose_fill_colours(accent).fill),
         )
-        label = fit_lines(figure.label, Face.MEDIUM, 9.5, 7.0, text_width, 2)
+        label = fit_lines(figure.label, Face.MEDIUM, 9.5, 7.0, _TILE_TEXT_WIDTH, 2)
         for rank, line in enumerate(label.lines):
             texts.append(PlacedText(x + 5.0, 18.0 + 4.2 * rank, line, label.size, None if rank else PARAGRAPH))
         texts.append(PlacedText(x + 5.0, 11.5, ((Face.BOLD, figure.value),), value_size, PARAGRAPH))
         if figure.comparison:
-            fitted = fit_lines(figure.comparison, Face.REGULAR, 8.5, 6.0, text_width, 1)
+            fitted = fit_lines(figure.comparison, Face.REGULAR, 8.5, 6.0, _TILE_TEXT_WIDTH, 1)
             texts.append(PlacedText(x + 5.0, 27.2, fitted.lines[0], fitted.size, PARAGRAPH))
-    return Strip(_TILE_HEIGHT + _TILE_GAP, tuple(texts), boxes=tuple(boxes))
+    return Strip(_TILE_HEIGHT + TILE_GAP, tuple(texts), boxes=tuple(boxes))
 
 
 def _lay_out_chapter(pdf: PdfWriter, booklet: Booklet, chapter: BookletChapter) -> list[Block]:

@@ -40,7 +40,7 @@ def build_charts(report: AnnualReport) -> dict[ReportCard, BarChart]:
 def _build_trend(report: AnnualReport) -> BarChart | None:
     keys = (f"year:{year}" for year in range(report.year - CHARTED_YEARS + 1, report.year + 1))
     figures = [figure for key in keys if (figure := report.get(key))]
-    if len(figures) < 2:
+    if sum(figure.value > 0 for figure in figures) < 2:
         return None
     return BarChart(
         title=reports_text.format_card_title(report, ReportCard.YEARS),

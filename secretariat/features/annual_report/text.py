@@ -76,7 +76,7 @@ _SECONDARY_TITLES = {
 
 def format_report_year(first_on: date) -> str:
     """Name the year starting on a date: « 2026 », or « 2026-2027 » if not from January."""
-    return str(first_on.year) if first_on.month == 1 else f"{first_on.year}-{first_on.year + 1}"
+    return locale_formatting.format_year_containing(first_on, first_on.month)
 
 
 def format_event_kind_plural(key: str, custom_name: str) -> str:
