@@ -376,7 +376,8 @@ def _save_offices(
             record.is_newcomer = typed.is_newcomer and has_same_offices and not gives_up_office
 
     presidents = [record for record in records if keeps_seat(record) and PRESIDENCY.intersection(record.offices)]
-    if len(presidents) > 1 and any(
-        MandateFunction.PRESIDENT in row.offices and not row.is_reelected for row in presidents
-    ):
+    has_new_president = any(MandateFunction.PRESIDENT in row.offices and not row.is_reelected for row in presidents)
+    # An association may already have marked the office as shared under that title.
+    sitting_count = sum(MandateFunction.PRESIDENT in member.offices for member in sitting.values())
+    if has_new_president and len(presidents) > max(sitting_count, 1):
         raise UserError(N_("Several people share the presidency. Choose “Co-president” for each of them."))
