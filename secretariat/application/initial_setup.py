@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.member_kind import MemberKind
-from secretariat.core.money import get_currency
 from secretariat.core.structs import Struct
 from secretariat.core.time_zones import NOUMEA, detect_french_zone
 from secretariat.features.association.commands import CreateAssociation
@@ -18,7 +16,6 @@ from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.rate_validation import find_activity_errors, find_rate_errors
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.dues.rules.settlement import compute_vat
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 if TYPE_CHECKING:
@@ -44,8 +41,8 @@ def get_default_start_month(member_kind: MemberKind) -> int:
 class InitialSetup(Struct, frozen=True):
     """Hold a new association and its first rates. Raises ``UserError`` for an invalid rate.
 
-    ``brackets`` price the default category, if there are no ``rates``. With a ``taxation``, the amounts are
-    before tax. Legal defaults apply until its statutes are entered.
+    ``brackets`` price the default category, if there are no ``rates``. The amounts include the ``taxation``, if
+    they were typed before it. Legal defaults apply until its statutes are entered.
     """
 
     association: CreateAssociation
@@ -96,16 +93,17 @@ class InitialSetup(Struct, frozen=True):
         app.association.create_association(replace(self.association, dues_taxation=dues_taxation))
         self._save_prices(app)
         if self.activities:
-            app.dues.save_activities([replace(item, amount=self._add_vat(item.amount)) for item in self.activities])
+            app.dues.save_activities(self.activities)
         if self.family_discount is not None:
             app.dues.save_family_discount(self.family_discount)
 
     def _save_prices(self, app: Application) -> None:
-        from secretariat.features.dues.commands import SaveScale
+        from secretariat.features.dues.commands import SaveScale, StartSeason
         from secretariat.features.members.commands import SaveCategory
 
         if self.rates:
-            app.dues.save_rates([replace(rate, amount=self._add_vat(rate.amount)) for rate in self.rates])
+            year = app.association.period().year
+            app.dues.start_season(StartSeason(year=year, rates=self.rates, taxation=self.taxation))
             return
 
         category_id = app.members.save_category(SaveCategory(name=_("Member"), position=1))
@@ -115,14 +113,8 @@ class InitialSetup(Struct, frozen=True):
 
         if self.brackets:
             period = app.association.period()
-            lines = tuple(
-                replace(line, category_id=category_id, amount=self._add_vat(line.amount)) for line in self.brackets
-            )
+            lines = tuple(replace(line, category_id=category_id) for line in self.brackets)
             name = _("Rates {year}", year=period.label)
-            app.dues.save_scale(SaveScale(name=name, effective_on=period.starts_on, lines=lines))
-
-    def _add_vat(self, amount: Decimal) -> Decimal:
-        """Return a price with its tax, as scales store it."""
-        if self.taxation is None:
-            return amount
-        return amount + compute_vat(amount, self.taxation.rate, get_currency(self.association.currency))
+            app.dues.save_scale(
+                SaveScale(name=name, effective_on=period.starts_on, lines=lines, taxation=self.taxation)
+            )

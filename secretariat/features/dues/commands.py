@@ -27,6 +27,7 @@ from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Red
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.commands import clean_cheque_number
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import LARGEST_HEADCOUNT
 from secretariat.features.members.season_rows import SeasonChoice
@@ -49,6 +50,7 @@ class SaveScale(Struct, frozen=True, kw_only=True):
     late_percent: int | None = None
     late_from: date | None = None
     family_discount: FamilyDiscount | Unchanged | None = UNCHANGED  # a new scale then takes that of the one before
+    taxation: Taxation | None = None  # the tax that the amounts include, if they were typed before tax
     lines: tuple[ScaleLineRow, ...] = ()
     reductions: tuple[Reduction, ...] = ()
 
@@ -93,6 +95,7 @@ class StartSeason(Struct, frozen=True, kw_only=True):
     activities: tuple[PricedActivity, ...] | None = None
     late_joining: LateJoining | None = None
     family_discount: FamilyDiscount | Unchanged | None = UNCHANGED
+    taxation: Taxation | Unchanged | None = UNCHANGED
     shown: SeasonDraft | None = None
     kept_discounts: Mapping[int, bool] = msgspec.field(default_factory=dict)
 

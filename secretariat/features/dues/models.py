@@ -23,6 +23,7 @@ from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.reductions import ReductionKind
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata, format_year_label
 from secretariat.features.ledger.models import Receivable
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, ReceivableKind
 from secretariat.features.mail.models import Message
 from secretariat.features.members.models import (
@@ -56,6 +57,8 @@ class Scale(Record):
     name: Mapped[str]
     effective_on: Mapped[date]
     prorata: Mapped[Prorata] = mapped_column(EnumType(Prorata), default=Prorata.NONE)
+    # The tax that its amounts and those of the season's activities include, if they were typed before tax.
+    taxation: Mapped[Taxation | None] = mapped_column(EnumType(Taxation), default=None)
 
     # With ``Prorata.FROM_DATE``: the percentage off, and its first date, which comes back every season.
     late_percent: Mapped[int | None] = mapped_column(default=None)

@@ -30,6 +30,7 @@ from secretariat.features.ledger.models import (
     ReceivableAdjustment,
     Split,
 )
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.models import FOLLOWS_MERGE
 from secretariat.hookspecs.people import PERSONAL_DATA
 
@@ -82,6 +83,8 @@ class Event(Record):
     capacity: Mapped[int | None] = mapped_column(default=None)
     member_price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
     guest_price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
+    # The tax that all its prices include, if they were typed before tax.
+    taxation: Mapped[Taxation | None] = mapped_column(EnumType(Taxation), default=None)
     state: Mapped[EventState] = mapped_column(EnumType(EventState), default=EventState.OPEN)
     description: Mapped[str] = mapped_column(Text, default="")
     changed_at: Mapped[datetime] = mapped_column(UtcDateTime)

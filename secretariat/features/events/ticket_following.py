@@ -25,7 +25,7 @@ _BOOKED_COLUMNS = frozenset(
     )
 )
 _BOOKED_EVENT_COLUMNS = [
-    column.key for column in (Event.state, Event.starts_at, Event.ends_at, Event.title, Event.kind)
+    column.key for column in (Event.state, Event.starts_at, Event.ends_at, Event.title, Event.kind, Event.taxation)
 ]
 _MAX_SPANS = 100  # beyond this, one range of ids is cheaper
 

@@ -342,6 +342,7 @@ class TicketLedger:
                     "description": _describe(event, row),
                     "finance_category_id": self._load_category_id(event),
                     "event_id": event.id,
+                    "taxation": event.taxation,
                     "amount": self._compute_owed(row),
                     "called_on": called_on,
                     "starts_on": day,
@@ -355,6 +356,7 @@ class TicketLedger:
         """Update a receivable's text, debtor, dates and category, as far as the lock allows."""
         event = self._load_event(row.event_id)
         receivable.description = _describe(event, row)
+        receivable.taxation = event.taxation
 
         party_id = _get_debtor_id(row)
         if party_id != receivable.party_id:

@@ -37,7 +37,9 @@ def add_commands(commands: Subparsers) -> None:
     )
     issue_parser.add_argument("references", nargs="+", metavar="COT-…")
     issue_parser.add_argument(
-        "--tax", choices=[taxation.value for taxation in Taxation], help=_("that of the last one by default")
+        "--tax",
+        choices=[taxation.value for taxation in Taxation],
+        help=_("by default, that of the prices or of the last invoice"),
     )
     issue_parser.add_argument("--order", metavar="TEXT", help=_("Order number"))
 
@@ -87,7 +89,7 @@ def issue_invoices(context: CommandContext, arguments: Namespace) -> None:
 
     debts = service.debts(due_ids)
     book = service.invoices()
-    taxation = arguments.tax or book.find_last_taxation(is_for_dues=debts[0].is_due)
+    taxation = arguments.tax or book.propose_taxation(debts)
     if taxation is None:
         raise UserError(N_("Say with --tax which tax applies: your accountant knows."))
     if not (book.seller.iban or book.rows):

@@ -101,7 +101,8 @@ def issue_invoice(
 
     today = load_today(unit)
     lines = list_due_lines(unit.session, due) if due else [build_debt_line(unit.session, part) for part in debts]
-    net_lines = remove_tax(lines, debt.amount, command.taxation, association.currency)
+    is_typed_net = all(part.taxation is command.taxation for part in debts)
+    net_lines = remove_tax(lines, debt.amount, command.taxation, association.currency, is_typed_net=is_typed_net)
     nets = [line.amount for line in net_lines]
 
     party = unit.get(Party, reader.party_id)

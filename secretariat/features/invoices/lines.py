@@ -41,18 +41,30 @@ _LINE_LABELS = {
 class InvoiceLineDraft(NamedTuple):
     text: str
     amount: Decimal
+    prices: Sequence[Decimal] = ()  # those of the activities that the amount includes
 
 
 def remove_tax(
-    lines: Sequence[InvoiceLineDraft], owed: Decimal, taxation: Taxation, currency: str
+    lines: Sequence[InvoiceLineDraft], owed: Decimal, taxation: Taxation, currency: str, *, is_typed_net: bool
 ) -> list[InvoiceLineDraft]:
-    """Return the lines with net amounts that, with tax, add up to what is owed. Raises ``ValidationError``."""
+    """Return the lines with net amounts that, with tax, add up to what is owed. Raises ``ValidationError``.
+
+    If the prices were typed before this tax (``is_typed_net``), each has its typed net and the tax takes the rounding.
+    """
     amounts = [line.amount for line in lines]
+    if is_typed_net and owed == sum(amounts):
+        return [InvoiceLineDraft(line.text, _sum_typed_nets(line, taxation, currency)) for line in lines]
+
     try:
         nets = compute_net_amounts(amounts, owed - sum(amounts), taxation, get_currency(currency))
     except TaxMismatchError as error:
         raise ValidationError({"taxation": error}) from error
     return [InvoiceLineDraft(line.text, net) for line, net in zip(lines, nets, strict=True)]
+
+
+def _sum_typed_nets(line: InvoiceLineDraft, taxation: Taxation, currency: str) -> Decimal:
+    prices = (line.amount - sum(line.prices, ZERO), *line.prices)
+    return sum((taxation.remove_tax(price, get_currency(currency)) for price in prices), ZERO)
 
 
 def build_debt_line(session: Session, debt: InvoicedDebt) -> InvoiceLineDraft:
@@ -84,7 +96,8 @@ def list_due_lines(session: Session, due: DueRow) -> list[InvoiceLineDraft]:
         "Dues {year}, {period} ({reference})", year=due.label, period=format_due_period(due), reference=due.reference
     )
 
-    lines = [InvoiceLineDraft(" – ".join((title, *details)), price)]
+    activity_prices = select(EnrolmentActivity.amount).join(Enrolment).where(Enrolment.due_id == due.id)
+    lines = [InvoiceLineDraft(" – ".join((title, *details)), price, session.scalars(activity_prices).all())]
     for change in changes:
         label = _(_LINE_LABELS[change.kind])
         lines.append(InvoiceLineDraft(f"{label} – {change.reason}" if change.reason else label, change.amount))

@@ -15,6 +15,7 @@ from secretariat.features.association.queries import (
     load_first_unlocked_date,
 )
 from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.scales import load_season_taxations, select_taxed_dues
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt
 from secretariat.features.invoices.rules import (
     combine_debts,
@@ -48,6 +49,7 @@ def load_invoice_book(session: Session) -> InvoiceBook:
         unaddressed=frozenset(unaddressed),
         without_factur_x=frozenset(without_factur_x),
         rows=rows,
+        season_taxations=load_season_taxations(session),
         due_ids=frozenset(due_ids),
         currency=load_currency(session).code,
         seller=load_association_detail(session),
@@ -63,6 +65,7 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
     )
     query = query.outerjoin(Party, Party.id == Receivable.party_id).order_by(Receivable.reference)
 
+    taxed_dues = dict(session.execute(select_taxed_dues().where(*conditions)).all())
     debts = []
     row: Receivable
     for row, name, amount, paid, balance, held, last_paid_on in session.execute(query).all():
@@ -83,6 +86,7 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
             held=min(held, max(balance, ZERO)),
             last_paid_on=last_paid_on,
             is_invoiceable=amount > 0 and row.cancelled_on is None and row.kind is not ReceivableKind.GRANT,
+            taxation=taxed_dues.get(row.id, row.taxation),
             non_member=None,
         )
         debts.append(debt)

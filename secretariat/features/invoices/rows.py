@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -23,9 +24,16 @@ class InvoiceBook(Struct, frozen=True, kw_only=True):
     currency: str
     seller: AssociationDetail
     initial_dues_taxation: Taxation | None
+    season_taxations: Mapping[int, Taxation]  # by starting year, for the prices that were typed before tax
     unaddressed: frozenset[int] = frozenset()
     without_factur_x: frozenset[int] = frozenset()
     due_ids: frozenset[int] = frozenset()  # the invoiced receivables that are dues
+
+    def propose_taxation(self, debts: Sequence[InvoicedDebt]) -> Taxation | None:
+        """Return the tax that was added to the debts' prices, or else the last one alike; None if they differ."""
+        last = self.find_last_taxation(is_for_dues=debts[0].is_due)
+        taxations = {debt.taxation or last for debt in debts}
+        return taxations.pop() if len(taxations) == 1 else None
 
     def find_last_taxation(self, *, is_for_dues: bool) -> Taxation | None:
         """Return the tax of the last invoice for dues, or for anything else: the two are often taxed differently."""
@@ -67,6 +75,7 @@ class InvoicedDebt(Struct, frozen=True, kw_only=True):
     held: Decimal  # the part of the balance that cheques kept for later cover
     last_paid_on: date | None
     is_invoiceable: bool  # something is asked, and it is not a grant
+    taxation: Taxation | None = None  # the tax that was added to a price typed before tax
     non_member: DebtorDetails | None = None  # loaded by ``InvoicesService.debts`` only
 
     @property

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.structs import Struct
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKind, PaymentMethod
 
 if TYPE_CHECKING:
@@ -176,6 +177,7 @@ class SaveReceivable(Struct, frozen=True, kw_only=True):
     called_on: date
     due_on: date | None = None
     amount: Decimal
+    taxation: Taxation | None = None  # the tax that ``amount`` includes, if it was typed before tax
     category_id: int
     description: str
     party_id: int | None = None

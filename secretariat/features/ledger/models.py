@@ -178,6 +178,8 @@ class Receivable(Record):
     # It was cancelled as a mistake, or by a credit note.
     is_corrected: Mapped[bool] = mapped_column(default=False, server_default=false())
     renewed_on: Mapped[date | None] = mapped_column(default=None)  # of a due made before its season
+    # The tax in the price of a sale or a place, if it was typed before tax. That of a due is its scale's.
+    taxation: Mapped[Taxation | None] = mapped_column(EnumType(Taxation), default=None)
     bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
     receipt_name: Mapped[str] = mapped_column(default="", server_default="")
     receipt_digest: Mapped[str | None] = mapped_column(default=None)

@@ -285,6 +285,7 @@ class LedgerService(BaseService):
             # The user typed the adjusted total, whereas the column holds the amount before adjustments.
             receivable.amount = (receivable.amount or ZERO) + amount - adjusted_amount
             receivable.finance_category_id = unit.get(FinanceCategory, command.category_id).id
+            receivable.taxation = command.taxation
             receivable.description = command.description
             receivable.event_id = command.event_id
             receivable.activity_id = command.activity_id

@@ -22,6 +22,7 @@ from secretariat.features.dues.ui.shared.brackets_editor import BracketsEditor
 from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
 from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor, RatesEditor
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.ui.shared.price_fields import PriceTaxField
 from secretariat.shell.ui.cloud_backups import ask_online_backups
 from secretariat.shell.ui.unsafe_database_location_banner import format_new_file_warning, get_default_database_folder
 from secretariat.ui.context import UiContext
@@ -125,11 +126,9 @@ class NewAssociationDialog(ModalDialog):
         self.rates = RatesEditor(has_discounts=False, min_rows=3)
         self.brackets = BracketsEditor()
         self.has_brackets = ComboField([(False, _("By category")), (True, _("By headcount"))])
-        self.vat = ComboField()
+        self.vat = PriceTaxField()
         with_accessible_name(self.has_brackets, _("Rates"), min_width=180)
-        with_accessible_name(self.vat, _("VAT"))
         self._network_choices = wrap_layout(row(self.has_brackets, (self.vat, 1), margins=(0, 0, 0, 6)))
-        self._vat_hint = label(_("The tax will be added: rates and dues are then shown with it."), "muted", wrap=True)
         self._rates_hint = label(_("Optional if your list gives the rates and the amounts."), "muted", wrap=True)
         self.activities = ActivitiesEditor()
         self.activities_link = button(_("Classes and supplements…"), "link", compact=True, on=self._show_activities)
@@ -173,7 +172,7 @@ class NewAssociationDialog(ModalDialog):
         grid.setVerticalSpacing(12)
         grid.setColumnStretch(1, 1)
         self.month.setMinimumWidth(180)
-        prices = column(self._network_choices, self.rates, self.brackets, self._rates_hint, self._vat_hint, spacing=2)
+        prices = column(self._network_choices, self.rates, self.brackets, self._rates_hint, spacing=2)
         prices.addWidget(self._club_prices)
 
         lines = (
@@ -325,11 +324,7 @@ class NewAssociationDialog(ModalDialog):
         self.brackets.set_currency(currency)
         self.activities.set_currency(currency)
         self.family_discount.set_currency(currency)
-
-        taxes = [taxation for taxation in Taxation if taxation.rate and taxation.territory is territory]
-        options = [(taxation, _("Prices before tax, plus {tax}", tax=_(taxation.label))) for taxation in taxes]
-        self.vat.set_value(None)
-        self.vat.set_options([(None, _("Prices with tax included, or without any tax")), *options])
+        self.vat.set_currency(currency)
 
     def _follow_member_kind(self) -> None:
         kind = self.member_kind.value()
@@ -353,7 +348,8 @@ class NewAssociationDialog(ModalDialog):
     def _show_prices(self) -> None:
         self.brackets.setVisible(self.has_brackets.value())
         self.rates.setVisible(not self.has_brackets.value())
-        self._vat_hint.setVisible(self._get_taxation() is not None)
+        for editor in (self.rates, self.brackets, self.activities):
+            editor.set_taxation(self._get_taxation())
 
     def _show_activities(self) -> None:
         self._activities_box.show()

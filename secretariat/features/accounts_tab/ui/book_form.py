@@ -22,6 +22,7 @@ from secretariat.features.ledger.rows.book import ReceivableRow, TransactionFilt
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.features.ledger.rules.result_parts import ResultPart
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox, PartComboBox
+from secretariat.features.ledger.ui.shared.price_fields import PriceEdit, PriceTaxField
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import describe_payer
 from secretariat.ui.dialogs.base import ModalDialog
@@ -30,7 +31,6 @@ from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _NEW_CATEGORY = -1  # the value of the last line of a list of categories, which adds one
 
@@ -103,9 +103,21 @@ class BookForm(FormWidget):
         """Add the required date that opens a form."""
         self.add_date(key, _("Date"), day, tense=DateTense.PAST, span=6, required=True)
 
-    def add_amount(self, key: str, label: str, amount: Decimal | None, span: int, *, is_main: bool = True) -> None:
+    def add_amount(
+        self,
+        key: str,
+        label: str,
+        amount: Decimal | None,
+        span: int,
+        *,
+        is_main: bool = True,
+        taxes: PriceTaxField | None = None,
+    ) -> None:
         """Add an amount; the main one is required and above zero."""
-        self.add(key, label, MoneyEdit(amount, currency=self.book.currency), span, required=is_main)
+        edit = PriceEdit(amount, currency=self.book.currency)
+        if taxes is not None:
+            taxes.govern(edit.set_taxation)
+        self.add(key, label, edit, span, required=is_main)
         if is_main:
             self.set_required(key, True, _("Enter the amount."))
             self.set_check(key, lambda value: None if value > 0 else ("error", _("Enter an amount above zero.")))

@@ -13,6 +13,7 @@ from secretariat.features.ledger.commands import (
 from secretariat.features.ledger.rows.book import ReceivableRow
 from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.features.ledger.rules.result_parts import GENERAL_RUNNING
+from secretariat.features.ledger.ui.shared.price_fields import PriceTaxField
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 
 
@@ -25,8 +26,14 @@ class ReceivableForm(BookForm):
         self._sign = 1 if kind is CategoryKind.INCOME else -1  # what the association owes is negative
         self._is_expanded = False
 
+        taxation = edited.taxation if edited else None
         self.add_past_date("called_on", edited.called_on if edited else setting.on)
-        self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
+        taxes = None
+        if kind is CategoryKind.INCOME and ("invoices" in setting.page.context.features or taxation):
+            taxes = PriceTaxField(self.book.currency)
+            self.add("taxation", _("Tax"), taxes, value=taxation)
+        span = 6 if taxes is None else 12
+        self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, span, taxes=taxes)
 
         label = _("Owed by") if kind is CategoryKind.INCOME else _("Owed to")
         contacts = setting.choices.contacts if kind is CategoryKind.EXPENSE else ()
@@ -71,6 +78,7 @@ class ReceivableForm(BookForm):
             called_on=self.value("called_on"),
             due_on=self.value("due_on"),
             amount=self.value("amount") * self._sign,
+            taxation=self.values().get("taxation"),
             category_id=self.value("category_id"),
             description=self.value("description"),
             party_id=self.party_id,

@@ -24,6 +24,7 @@ from secretariat.features.dues.routes import MemberDuesRoute, SendReceivableRemi
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, TransactionsRoute
 from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.ledger.rules.invoice_tax import format_price
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKind, ReceivableKind
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem
@@ -97,7 +98,7 @@ class ReceivablesList(BookList[ReceivableRow]):
     def summarize(self, row: ReceivableRow) -> RecordSummary:
         sections = {
             _("Owed by") if row.amount > 0 else _("Owed to"): row.name,
-            _("Amount"): self.format_amount(abs(row.amount)),
+            _("Amount"): format_price(abs(row.amount), row.taxation, self.host.book.currency),
             _("Paid already"): self.format_amount(abs(row.paid)) if row.paid else "",
             _("Deferred cheques"): self.format_amount(row.held) if row.held else "",
             _("Category"): row.category,

@@ -10,6 +10,8 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.scales import select_taxed_dues
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable, ReceivableAdjustment
 from secretariat.features.ledger.queries.accounts import load_category_rows
 from secretariat.features.ledger.queries.entries import load_entries, load_period_basis
@@ -63,7 +65,8 @@ def iter_uninvoiced_issues(session: Session, span: AccountingPeriod) -> Iterator
 def _load_taxed_category_ids(session: Session, span: AccountingPeriod) -> set[int]:
     """Load the categories in which a debt of this period or an earlier one is taxed."""
     invoiced = select_invoiced(InvoiceItem.receivable_id).where(Invoice.tax != 0)
-    is_taxed: ColumnElement[bool] = Receivable.id.in_(invoiced)
+    is_taxed: ColumnElement[bool] = Receivable.id.in_(invoiced) | Receivable.taxation.is_not(None)
+    is_taxed |= Receivable.id.in_(select_taxed_dues().with_only_columns(Due.id).correlate(None))
     if load_initial_dues_taxation(session) is not None:
         is_taxed |= Receivable.kind == ReceivableKind.DUE
 

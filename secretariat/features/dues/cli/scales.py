@@ -13,7 +13,7 @@ from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows,
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.cli.never_reduced import add_never_reduced_options, format_price_name, read_never_reduced
@@ -21,6 +21,7 @@ from secretariat.features.dues.commands import SaveScale, SimulateScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, format_bracket
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.text.scale_phrases import format_expected_total, format_unpriced_count
+from secretariat.features.ledger.rules.invoice_tax import Taxation, format_price
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -46,6 +47,11 @@ def add_commands(commands: Subparsers) -> None:
     add_parser.add_argument(
         "--prorata", choices=[prorata.value for prorata in Prorata if prorata is not Prorata.FROM_DATE]
     )
+    add_parser.add_argument(
+        "--before-tax",
+        choices=[taxation.value for taxation in Taxation if taxation.rate],
+        help=_("add this tax to the typed amounts"),
+    )
     add_never_reduced_options(add_parser)
     add_parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving"))
 
@@ -54,7 +60,7 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
     """Print the dues scales with their brackets, newest first."""
     detail = context.app.dues.scale_detail()
     if arguments.json:
-        echo_json_rows(detail.scales, "name effective_on prorata years lines reductions")
+        echo_json_rows(detail.scales, "name effective_on prorata years lines reductions taxation")
         return
 
     if not context.app.member_kind.has_organisations:
@@ -62,7 +68,7 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
             (
                 scale.name,
                 format_price_name(line.category, line.is_never_reduced),
-                format_money(line.amount, detail.currency),
+                format_price(line.amount, scale.taxation, get_currency(detail.currency)),
             )
             for scale in detail.scales
             for line in scale.lines
@@ -78,7 +84,7 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
                 format_short_date(scale.effective_on),
                 format_price_name(line.category, line.is_never_reduced),
                 format_bracket(line.bracket),
-                format_money(line.amount, detail.currency),
+                format_price(line.amount, scale.taxation, get_currency(detail.currency)),
             )
             for scale in detail.scales
             for line in scale.lines
@@ -96,6 +102,11 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
     detail = context.app.dues.scale_detail()
     latest = next(iter(detail.scales), None)
     new_lines = _parse_scale_lines(detail, arguments.lines)
+    taxation = latest.taxation if latest else None
+    if arguments.before_tax:
+        taxation = Taxation(arguments.before_tax)
+        currency = get_currency(detail.currency)
+        new_lines = [replace(line, amount=taxation.add_tax(line.amount, currency)) for line in new_lines]
     changed_category_ids = {line.category_id for line in new_lines}
     latest_lines = latest.lines if latest else ()
     unchanged_lines = [line for line in latest_lines if line.category_id not in changed_category_ids]
@@ -110,6 +121,7 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
         effective_on=parse_date(arguments.day, DateTense.COMING, app.today),
         lines=tuple(replace(line, is_never_reduced=marks[normalize(line.category)]) for line in lines),
         prorata=Prorata(arguments.prorata or (latest.prorata if latest else Prorata.NONE)),
+        taxation=taxation,
         late_percent=latest.late_percent if latest else None,
         late_from=latest.late_from if latest else None,
         reductions=latest.reductions if latest else (),

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency, load_season_calendar
-from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
+from secretariat.features.dues.models import Campaign, Due, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.rows.scales import CategoryChoice, ScaleDetail, ScaleRow
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -15,6 +15,7 @@ from secretariat.features.ledger.models import (
     Receivable,
     Transaction,
 )
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.rules.members import State
 
@@ -84,6 +85,7 @@ def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
             late_percent=scale.late_percent,
             late_from=scale.late_from,
             family_discount=scale.family_discount,
+            taxation=scale.taxation,
         )
         for scale in session.scalars(select(Scale).order_by(Scale.effective_on.desc(), Scale.id.desc()))
     )
@@ -111,3 +113,15 @@ def load_scale_detail(session: Session) -> ScaleDetail:
         ),
         currency=load_currency(session).code,
     )
+
+
+def load_season_taxations(session: Session) -> dict[int, Taxation]:
+    """Load by starting year the tax of the seasons whose prices were typed before tax."""
+    query = select(Campaign.year, Scale.taxation).join_from(Campaign, Scale)
+    return {year: taxation for year, taxation in session.execute(query) if taxation}
+
+
+def select_taxed_dues() -> Select[int, Taxation | None]:
+    """Select the id and the tax of the dues whose prices were typed before tax."""
+    query = select(Due.id, Scale.taxation).join_from(Due, Campaign, Campaign.id == Due.campaign_id)
+    return query.join(Scale, Scale.id == Campaign.scale_id).where(Scale.taxation.is_not(None))

@@ -52,6 +52,7 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         currency=load_currency(session).code,
         late_joining=get_late_joining(scale),
         family_discount=scale.family_discount if scale else None,
+        taxation=scale.taxation if scale else None,
         activities=load_activities(session, priced.year),
         discounts=_load_renewable_discounts(session, period.year - 1) if is_new else (),
         stop_days=_load_former_stop_days(session, today, period.year) if is_new else {},

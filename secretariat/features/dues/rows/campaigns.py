@@ -18,6 +18,7 @@ from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
 
@@ -150,6 +151,7 @@ class SeasonDraft(Struct, frozen=True, kw_only=True):
     currency: str
     late_joining: LateJoining
     family_discount: FamilyDiscount | None
+    taxation: Taxation | None
     activities: tuple[PricedActivity, ...]
     discounts: tuple[RenewableDiscount, ...]  # empty once the season has its own prices
     stop_days: Mapping[int, date]  # likewise; by activity id, the classes that were stopped in the previous season

@@ -11,6 +11,7 @@ from secretariat.features.dues.rules.family_discount import FamilyDiscount
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 
 class CategoryChoice(Struct, frozen=True, kw_only=True):
@@ -50,6 +51,7 @@ class ScaleRow(Struct, frozen=True, kw_only=True):
     late_percent: int | None = None
     late_from: date | None = None
     family_discount: FamilyDiscount | None = None
+    taxation: Taxation | None = None
 
 
 class ExpectedTotal(Struct, frozen=True, kw_only=True):

@@ -32,6 +32,7 @@ from secretariat.features.dues.queries.debts_by_member import (
 )
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import load_other_debts
+from secretariat.features.dues.queries.scales import select_taxed_dues
 from secretariat.features.dues.rows.debts import DebtsDetail
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
@@ -125,6 +126,9 @@ class DueActions(BaseService):
                 _check_not_below_paid(due, total, paid, currency)
                 change_due_amount(unit, due, total, command.reason, command.changed_on)
                 return
+
+            if command.vat_rate is not None and unit.session.scalar(select_taxed_dues().where(Due.id == due.id)):
+                raise UserError(N_("The amount of {reference} already includes its tax."), reference=due.reference)
 
             changed_on = _ask_line_date(unit, due, command.changed_on)
             on = _choose_line_date(unit, due, changed_on, command.amounts.get(AdjustmentKind.REDUCTION, ZERO))

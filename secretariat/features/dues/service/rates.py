@@ -154,6 +154,8 @@ class RateActions(BaseService):
                 write_activities(unit, command.activities, period.year, unchanged_from)
             if command.late_joining is not None:
                 _write_late_joining(get_or_create_year_scale(unit, period), command.late_joining)
+            if not isinstance(command.taxation, Unchanged):
+                get_or_create_year_scale(unit, period).taxation = command.taxation
             if command.kept_discounts:
                 _renew_discounts(unit, period.year, command.kept_discounts)
             if not isinstance(command.family_discount, Unchanged):
@@ -232,7 +234,7 @@ def _check_not_stale(unit: WriteUnit, command: StartSeason) -> None:
 
 
 def _get_prices(season: SeasonDraft | StartSeason) -> tuple[object, ...]:
-    return season.rates, season.activities, season.late_joining, season.family_discount
+    return season.rates, season.activities, season.late_joining, season.family_discount, season.taxation
 
 
 def _write_late_joining(scale: Scale, rule: LateJoining) -> None:

@@ -41,10 +41,16 @@ class ActivityPricesDialog(ModalDialog):
 
     def __init__(self, parent: QWidget, context: UiContext, season: SeasonDraft) -> None:
         hint = _("The price of an activity is added to the member’s rate.")
-        super().__init__(parent, _("Activities {year}", year=season.period.label), hint, size=QSize(680, 420))
+        super().__init__(
+            parent,
+            _("Activities {year}", year=season.period.label),
+            hint,
+            size=QSize(810 if season.taxation else 680, 420),
+        )
         self._context = context
         self._season = season
         self.editor = ActivitiesEditor(get_currency(season.currency))
+        self.editor.set_taxation(season.taxation)
         self.editor.set_activities(season.activities)
         self.editor.finished.connect(self.submit)
 

@@ -9,6 +9,8 @@ from secretariat.core.i18n import _
 from secretariat.core.money import get_currency
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.ui.shared.price_fields import PriceEdit
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import (
@@ -17,7 +19,6 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.widgets.value_edits import MoneyEdit
 
 
 class NewRateDialog(ModalDialog, FormFrame):
@@ -26,14 +27,17 @@ class NewRateDialog(ModalDialog, FormFrame):
     help_page = "tarifs"
     added = Signal(object)
 
-    def __init__(self, parent: QWidget, context: UiContext, currency: str, scale_id: int | None) -> None:
+    def __init__(
+        self, parent: QWidget, context: UiContext, currency: str, scale_id: int | None, taxation: Taxation | None
+    ) -> None:
         super().__init__(parent, _("Add a rate"), size=QSize(520, 300))
         self._context = context
         self._scale_id = scale_id
 
         self.attach_form(FormWidget(), lambda values: Rate(**values), self._add)
         self.form.add_text("name", _("Name of the rate"), missing=_("Give this rate a name."))
-        amount = MoneyEdit(currency=get_currency(currency))
+        amount = PriceEdit(currency=get_currency(currency))
+        amount.set_taxation(taxation)
         self.form.add("amount", _("Amount"), amount, 6, missing=_("Enter the amount, or 0 if this rate is free."))
         if context.member_kind.has_persons:
             payer = ComboField([(False, _("per person")), (True, _("per household"))])

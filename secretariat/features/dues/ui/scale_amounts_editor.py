@@ -26,6 +26,7 @@ from secretariat.features.dues.ui.scale_category_card import (
     ScaleCategoryCard,
 )
 from secretariat.features.dues.ui.scale_reductions_card import ReductionsCard
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -54,6 +55,7 @@ class ScaleAmountsEditor(QWidget):
         """Create the editor, placed ``after`` the given widget in the tab order."""
         super().__init__()
         self._after = after
+        self._taxation: Taxation | None = None
         self._box = column(spacing=10)
         self._reductions_box = column()
         self.add_rate = button(_("Add a rate"), "link", icon="plus", compact=True)
@@ -84,6 +86,7 @@ class ScaleAmountsEditor(QWidget):
             for bracket in card.rows:
                 if bracket.amount.value() == MISSING_AMOUNT:
                     bracket.amount.set_value(None)
+            card.set_taxation(self._taxation)
             card.changed.connect(self._on_edited)
             self._box.addWidget(card)
             self.cards.append(card)
@@ -96,6 +99,11 @@ class ScaleAmountsEditor(QWidget):
         show_added_widgets(self._box)
         show_added_widgets(self._reductions_box)
         self._update_tab_order()
+
+    def set_taxation(self, taxation: Taxation | None) -> None:
+        self._taxation = taxation
+        for card in self.cards:
+            card.set_taxation(taxation)
 
     def value(self) -> Amounts:
         """Return the (scale lines, reductions) currently entered."""

@@ -18,6 +18,8 @@ from secretariat.features.dues.rules.scale_brackets import (
     ScaleLineRow,
 )
 from secretariat.features.dues.ui.shared.rates_editor import build_never_reduced_box
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.ui.shared.price_fields import PriceEdit
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -30,7 +32,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
+from secretariat.ui.widgets.value_edits import SelectOnFocusEdit
 
 LEAD_WIDTH = 296
 AMOUNT_WIDTH = 112
@@ -52,7 +54,7 @@ class BracketRow(QWidget):
         self.to_edit.setPlaceholderText(_("and more"))
         self.to_edit.setFixedWidth(86)
         self.amount = with_accessible_name(
-            MoneyEdit(line.amount if line else None, currency=currency), _("Amount of the dues"), width=AMOUNT_WIDTH
+            PriceEdit(line.amount if line else None, currency=currency), _("Amount of the dues"), width=AMOUNT_WIDTH
         )
         self.never_reduced = build_never_reduced_box()
         self.never_reduced.setChecked(line is not None and line.is_never_reduced)
@@ -172,6 +174,7 @@ class ScaleCategoryCard(CardPanel):
         super().__init__(margins=(16, 9, 16, 9), spacing=6, parent=parent)
         self.category = category
         self._currency = currency
+        self._taxation: Taxation | None = None
         self._is_brief = is_brief
         self.rows: list[BracketRow] = []
 
@@ -211,7 +214,14 @@ class ScaleCategoryCard(CardPanel):
     def lines(self) -> tuple[ScaleLineRow, ...]:
         return tuple(bracket.build_line(self.category) for bracket in self.rows)
 
+    def set_taxation(self, taxation: Taxation | None) -> None:
+        """Choose the tax that is added to the typed amounts."""
+        self._taxation = taxation
+        for bracket in self.rows:
+            bracket.amount.set_taxation(taxation)
+
     def _append_row(self, bracket: BracketRow) -> None:
+        bracket.amount.set_taxation(self._taxation)
         bracket.split.clicked.connect(self.add_row)
         bracket.set_read_only(self._is_read_only)
         bracket.edited.connect(self.changed)

@@ -27,13 +27,14 @@ from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmou
 from secretariat.features.dues.ui.scale_category_card import MISSING_AMOUNT, ScaleCategoryCard
 from secretariat.features.dues.ui.scale_frame import ScaleFrame
 from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
+from secretariat.features.ledger.ui.shared.price_fields import PriceTaxField
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basic_controls import button, column, label, row
+from secretariat.ui.widgets.basic_controls import button, column, row
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
@@ -70,8 +71,9 @@ class ScaleView(QWidget):
         self.family_discount = FamilyDiscountField()
         self.family_link = button(_("Family discount") + "…", "link", on=self._reveal_family_discount, compact=True)
         self.strip = ResultStrip("info")
-        self._tax_hint = label(_("Amounts include tax: an invoice adds none to them."), "small", wrap=True)
-        self.amounts = ScaleAmountsEditor(self.prorata)
+        self.taxes = PriceTaxField()
+        self.amounts = ScaleAmountsEditor(self.taxes)
+        self.taxes.govern(self.amounts.set_taxation)
 
         # Unsaved input is kept when the scales are reloaded.
         self.live = LiveQuery(self, context, lambda app: app.dues.scale_detail(), self._show_detail)
@@ -87,12 +89,13 @@ class ScaleView(QWidget):
             "effective_on", _("In force from"), self.effective_on, 3, missing=_("Enter the date from which it applies.")
         )
         self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
+        self.form.add("taxation", _("Tax"), self.taxes, 6)
         self.form.add("family_discount", _("Family discount"), self.family_discount, 6)
         self.form.fields["family_discount"].hide()
         self._set_source(None)
 
         head = CardPanel(margins=(16, 10, 16, 12))
-        head.add(self.form, row((self._tax_hint, 1), self.family_link))
+        head.add(self.form, row(None, self.family_link))
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
         restrict(Permission.MONEY, self.form, self.family_link, self.amounts)
         body.add(self.strip, head, self.amounts, None)
@@ -192,7 +195,9 @@ class ScaleView(QWidget):
         """Ask for a rate and add it to the scale shown. If that has unsaved edits, the amount joins them."""
         if self._detail is not None:
             scale = None if self._is_dirty else self._current_scale
-            dialog = NewRateDialog(self, self._context, self._detail.currency, scale.id if scale else None)
+            dialog = NewRateDialog(
+                self, self._context, self._detail.currency, scale.id if scale else None, self.taxes.value()
+            )
             dialog.added.connect(self._show_added_rate)
             dialog.open()
 
@@ -204,6 +209,7 @@ class ScaleView(QWidget):
     def _set_source(self, scale: ScaleRow | None) -> None:
         """Take the rules of the scale shown or copied. Its discount from a date can be chosen here, but not edited."""
         self._family_rule = scale.family_discount if scale else None
+        self._taxation = scale.taxation if scale else None
         self._late_percent = scale.late_percent if scale else None
         self._late_from = scale.late_from if scale else None
         self.prorata.set_options(list_prorata_options(scale))
@@ -267,7 +273,8 @@ class ScaleView(QWidget):
         self.strip.set_result("info", "")
         self.family_discount.set_currency(get_currency(self._detail.currency))
         values = {"name": name, "effective_on": effective_on, "prorata": prorata, "family_discount": self._family_rule}
-        self.form.set_values(values)
+        self.taxes.set_currency(get_currency(self._detail.currency))
+        self.form.set_values(values | {"taxation": self._taxation})
         self.form.fields["family_discount"].setVisible(self._family_rule is not None)
         self.family_link.setVisible(self._context.member_kind.has_persons and not (self._family_rule or is_used))
 
@@ -276,7 +283,8 @@ class ScaleView(QWidget):
             edit.setReadOnly(is_used)
         self.prorata.setEnabled(not is_used)
         self.family_discount.setEnabled(not is_used)
-        self._tax_hint.setVisible("invoices" in self._context.features)
+        self.taxes.setEnabled(not is_used)
+        self.form.fields["taxation"].setVisible("invoices" in self._context.features or bool(self._taxation))
 
         self.amounts.set_amounts(self._detail, amounts, is_used=is_used)
         self._initial_amounts = self.amounts.value()

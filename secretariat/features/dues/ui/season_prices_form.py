@@ -20,6 +20,7 @@ from secretariat.features.dues.text.scale_phrases import list_prorata_options
 from secretariat.features.dues.ui.error_keys import parse_row_key
 from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
 from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor, RatesEditor
+from secretariat.features.ledger.ui.shared.price_fields import PriceTaxField
 from secretariat.ui.context import UiContext
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.basic_controls import (
@@ -55,6 +56,10 @@ class SeasonPricesForm(QWidget):
         self.strip = ResultStrip("bad")
         self.rates = RatesEditor()
         self.activities = ActivitiesEditor()
+        self._context = context
+        self.taxes = PriceTaxField()
+        self.taxes.govern(self.rates.set_taxation, self.activities.set_taxation)
+        self.taxes.activated.connect(self.changed)
 
         hint = label(_("The price of an activity is added to the member’s rate."), "small", wrap=True)
         self._activities_box = wrap_layout(column(label(_("Activities"), "strong"), hint, self.activities, spacing=4))
@@ -66,6 +71,7 @@ class SeasonPricesForm(QWidget):
 
         self.setLayout(
             column(
+                row(self.taxes, None),
                 self.rates,
                 self._activities_box,
                 row(self.activities_link, None),
@@ -78,7 +84,7 @@ class SeasonPricesForm(QWidget):
         )
         self.setFocusProxy(self.rates)
 
-        for widget in (self._activities_box, self._family_box, self._late_box, self._from_date):
+        for widget in (self._activities_box, self._family_box, self._late_box, self._from_date, self.taxes):
             widget.hide()
 
         for editor in (self.rates, self.activities):
@@ -116,8 +122,11 @@ class SeasonPricesForm(QWidget):
     def set_season(self, season: SeasonDraft) -> None:
         """Show a season's prices in place of the input."""
         rule = replace(season.late_joining, first_on=season.late_joining.find_first_date(season.period.starts_on))
-        for editor in (self.rates, self.activities, self.family_discount):
+        for editor in (self.rates, self.activities, self.family_discount, self.taxes):
             editor.set_currency(get_currency(season.currency))
+
+        self.taxes.set_value(season.taxation)
+        self.taxes.setVisible("invoices" in self._context.features or bool(season.taxation))
 
         # Rebuilding the rows would lose the focus.
         if self.rates.rates() != season.rates:
@@ -146,7 +155,7 @@ class SeasonPricesForm(QWidget):
         late_joining = (self.prorata, self.late_percent, self.late_from, self.late_link)
         activities = (*self.activities.list_tab_stops(), self.activities_link)
         family = (*self.family_discount.list_tab_stops(), self.family_link)
-        return [*self.rates.list_tab_stops(), *activities, *family, *late_joining]
+        return [self.taxes, *self.rates.list_tab_stops(), *activities, *family, *late_joining]
 
     def validate(self) -> bool:
         """Show the errors of the rows, and return whether there are none."""
@@ -162,6 +171,7 @@ class SeasonPricesForm(QWidget):
             rates=self.rates.rates(),
             activities=self.activities.activities(),
             late_joining=rule,
+            taxation=self.taxes.value(),
             family_discount=self.family_discount.value(),
         )
 

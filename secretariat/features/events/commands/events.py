@@ -14,6 +14,7 @@ from secretariat.core.structs import Struct
 from secretariat.features.events.rules.events import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours
 from secretariat.features.events.rules.repetition import Frequency, list_series_dates
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 
 
 class EventFields(Struct, frozen=True, kw_only=True):
@@ -44,6 +45,7 @@ class EventFields(Struct, frozen=True, kw_only=True):
     attendance_total: int | None = None
     member_price: Decimal = Decimal(0)
     guest_price: Decimal = Decimal(0)
+    taxation: Taxation | None = None  # the tax that the prices include, if they were typed before tax
     description: str = ""
     frequency: Frequency | None = None
     repeat_until: date | None = None

@@ -28,6 +28,7 @@ from secretariat.features.events.rules.tickets import (
     TicketChoice,
     TicketPaymentEntry,
 )
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.rules.name_parsing import split_full_name
 
 
@@ -193,6 +194,7 @@ class EventDetail(Struct, frozen=True, kw_only=True):
     money: EventMoney = EventMoney()
     activity_id: int | None = None
     activity: str = ""
+    taxation: Taxation | None = None
 
     @property
     def prices(self) -> EventPrices:

@@ -65,6 +65,7 @@ def copy_event(unit: WriteUnit, source: Event, day: date, *, title: str = "") ->
         capacity=source.capacity,
         member_price=source.member_price,
         guest_price=source.guest_price,
+        taxation=source.taxation,
         state=EventState.OPEN,
         description=source.description.strip(),
         changed_at=unit.now,

@@ -98,6 +98,7 @@ def build_event_values(unit: WriteUnit, details: EventFields, zone: str, currenc
         "attendance_total": details.attendance_total,
         "member_price": prices["member_price"],
         "guest_price": prices["guest_price"],
+        "taxation": details.taxation,
         "description": details.description.strip(),
         "kind_id": details.kind_id,
         "committee_id": details.committee_id,

@@ -118,6 +118,7 @@ class EventEditor(FormPanel):
             # A zero price is shown as an empty field.
             "member_price": detail.member_price or None,
             "guest_price": detail.guest_price or None,
+            "taxation": detail.taxation,
             "description": detail.description,
         }
         if "committee_id" in self._form.fields:
@@ -133,6 +134,7 @@ class EventEditor(FormPanel):
         is_online = values["mode"] is not EventMode.ON_SITE or bool(values["link"])
         for key in ("mode", "link"):
             self._form.fields[key].setVisible(is_online or not self._is_club)
+        self._form.fields["taxation"].setVisible(self._form.has_invoices or bool(values["taxation"]))
         self._form.draft_box.setVisible(is_new and not self._is_club)
         self._form.draft_box.setChecked(False)
         self.record.setText(_("Create the event") if is_new else _("Save"))

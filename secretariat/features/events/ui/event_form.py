@@ -31,10 +31,11 @@ from secretariat.features.events.ui.dates_summary import DatesSummary
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry_id
 from secretariat.features.events.ui.venue_autofill import VenueAutofill
+from secretariat.features.ledger.ui.shared.price_fields import PriceEdit, PriceTaxField
 from secretariat.ui.widgets.combo_field import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
+from secretariat.ui.widgets.value_edits import CountEdit
 
 
 class EventForm(FormWidget):
@@ -42,6 +43,7 @@ class EventForm(FormWidget):
 
     def __init__(self, *, has_groups: bool, has_invoices: bool) -> None:
         super().__init__()
+        self.has_invoices = has_invoices
         self.defaults = EventDefaults(time_zone="Europe/Paris", currency="EUR", today=read_system_date())
         self._start: datetime | None = None
         self.saved_start_date: date | None = None
@@ -51,7 +53,7 @@ class EventForm(FormWidget):
         self._add_identity_fields(has_groups=has_groups)
         self._add_date_fields()
         self._add_venue_fields()
-        self._add_practical_fields(has_invoices=has_invoices)
+        self._add_practical_fields()
 
         self.venue_autofill = VenueAutofill(self)
         self.show_series()
@@ -106,14 +108,17 @@ class EventForm(FormWidget):
         self.add_text("city", _("Town"), span=4)
         self.add_text("link", _("Video link"), span=5)
 
-    def _add_practical_fields(self, *, has_invoices: bool) -> None:
+    def _add_practical_fields(self) -> None:
         self.add_section(_("Practical details"))
         self.add_text("host", _("Led by"), span=6)
         capacity_field = CountEdit(N_("Type at least one place, or leave the field empty for no limit."), max_digits=6)
         self.add("capacity", _("Places"), capacity_field, 6, help=_("Leave empty for no limit"))
-        tax_help = _("Tax included, if any.") if has_invoices else ""
-        self.add("member_price", _("Price for members"), MoneyEdit(), 6, check=_check_price, help=tax_help)
-        self.add("guest_price", _("Price for guests"), MoneyEdit(), 6, check=_check_price, help=tax_help)
+        self.taxes = PriceTaxField()
+        self.add("taxation", _("Tax"), self.taxes)
+        for key, title in (("member_price", _("Price for members")), ("guest_price", _("Price for guests"))):
+            price = PriceEdit()
+            self.add(key, title, price, 6, check=_check_price)
+            self.taxes.govern(price.set_taxation)
 
         description = QPlainTextEdit()
         description.setMaximumHeight(80)
@@ -194,10 +199,9 @@ class EventForm(FormWidget):
     def set_defaults(self, defaults: EventDefaults) -> None:
         """Apply the association's current date and currency to the form."""
         self.defaults = defaults
+        self.taxes.set_currency(get_currency(defaults.currency))
         for key in ("member_price", "guest_price"):
-            control = self.fields[key].control
-            assert isinstance(control, MoneyEdit)
-            control.set_currency(get_currency(defaults.currency))
+            self.get_control(key, PriceEdit).set_currency(get_currency(defaults.currency))
 
     def remember_start(self) -> None:
         """Remember the current start, so that changing it shifts the end by as much."""

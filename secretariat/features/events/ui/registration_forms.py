@@ -24,13 +24,13 @@ from secretariat.features.events.rows.events import EventDetail, RegistrationRow
 from secretariat.features.events.rules.form_answers import find_form_answer, list_form_questions
 from secretariat.features.events.rules.participant_import.directory_index import KnownEmployers
 from secretariat.features.events.rules.tickets import YES, ZERO, TicketChoice, is_affirmative_answer
+from secretariat.features.ledger.ui.shared.price_fields import PriceEdit
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.control_values import set_control_value
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _LONGEST_LABEL = 40
 _OPTION_PREFIX = "option_"  # the key of a question's field is this, then the question's position
@@ -99,7 +99,8 @@ class _RegistrationForm:
                 "ticket_type", _("Ticket type"), ComboField([("", _("Member or guest")), *ticket_types.items()]), 6
             )
 
-        price = MoneyEdit(currency=get_currency(detail.currency))
+        price = PriceEdit(currency=get_currency(detail.currency))
+        price.set_taxation(detail.taxation)
         price.setPlaceholderText(_("Member or guest price, as applicable"))
         paid = _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency)) if row.paid else ""
         self.form.add("price", _("Price"), price, 6, help=paid)

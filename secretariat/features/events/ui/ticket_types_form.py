@@ -19,11 +19,11 @@ from secretariat.features.events.rules.tickets import (
     TicketChoice,
 )
 from secretariat.features.events.ui.registration_forms import compute_dialog_size
+from secretariat.features.ledger.ui.shared.price_fields import PriceEdit
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _EMPTY_LINES = 3
 
@@ -42,7 +42,9 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
         form.add(f"name_{line_key}", _("Name"), name, 4)
         kinds = ComboField([(False, _("Option, added to the price")), (True, _("Ticket type, instead of the price"))])
         form.add(f"is_ticket_type_{line_key}", _("Nature"), kinds, 5)
-        form.add(f"price_{line_key}", _("Price"), MoneyEdit(currency=get_currency(detail.currency)), 3)
+        price = PriceEdit(currency=get_currency(detail.currency))
+        price.set_taxation(detail.taxation)
+        form.add(f"price_{line_key}", _("Price"), price, 3)
         values |= {
             f"name_{line_key}": ticket_choice.name,
             f"is_ticket_type_{line_key}": ticket_choice.is_ticket_type,

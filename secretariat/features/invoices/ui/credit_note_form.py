@@ -10,12 +10,12 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.features.invoices.commands import CreditInvoice, LowerInvoice
 from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.features.ledger.ui.shared.price_fields import PriceEdit
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.widgets.value_edits import MoneyEdit
 
 
 def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: FormDrafts) -> FormPanel:
@@ -60,7 +60,8 @@ def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: Form
 def build_partial_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: FormDrafts) -> FormPanel:
     """Build the form that lowers an invoice by a sum, or by one of its places."""
     form = FormWidget()
-    amount = MoneyEdit(currency=get_currency(currency_code))
+    amount = PriceEdit(currency=get_currency(currency_code))
+    amount.set_taxation(invoice.taxation if invoice.taxation.rate else None)
     if len(invoice.shares) > 1:
         totals = {share.receivable_id: share.total for share in invoice.shares}
         names = [(share.receivable_id, share.text.rpartition(" – ")[2]) for share in invoice.shares]

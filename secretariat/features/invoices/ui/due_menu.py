@@ -84,7 +84,7 @@ class InvoiceMenu:
 
     @needs(Permission.MONEY)
     def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
-        debts = [_build_debt(due) for due in dues]
+        debts = [_build_debt(due, book) for due in dues]
         self._open(build_invoice_form(debts, book, self._context), self._service.issue_invoices)
 
     @needs(Permission.MONEY)
@@ -116,7 +116,7 @@ class InvoiceMenu:
         panel.recorded.connect(lambda command: panel.execute_command(context, command, save, on_saved))
 
 
-def _build_debt(due: DueRow) -> InvoicedDebt:
+def _build_debt(due: DueRow, book: InvoiceBook) -> InvoicedDebt:
     return InvoicedDebt(
         id=due.id,
         non_member=None,
@@ -135,4 +135,5 @@ def _build_debt(due: DueRow) -> InvoicedDebt:
         held=due.held,
         last_paid_on=due.last_paid_on,
         is_invoiceable=True,
+        taxation=book.season_taxations.get(due.year),
     )

@@ -50,13 +50,13 @@ def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Terr
 
 
 def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, context: UiContext) -> FormPanel:
-    """Build the form that issues invoices, preselecting the tax of the last one alike."""
+    """Build the form that issues invoices, preselecting the tax of the prices or of the last one alike."""
     debts = _list_addressed(offered)
     count = len(group_by_invoice(debts))
     non_member = debts[0].non_member if count == 1 else None
 
     form = FormWidget()
-    taxes = _add_tax_field(form, book, is_for_dues=debts[0].is_due)
+    taxes = _add_tax_field(form, book, book.propose_taxation(debts))
     if count == 1:
         form.add_text("order_reference", _("Order number"), help=_("Optional"))
         form.set_values({"order_reference": find_order_reference(debts, book.rows)})
@@ -130,11 +130,10 @@ def _add_seller_number_field(form: FormWidget, taxes: ComboField, territory: Ter
     follow_tax()
 
 
-def _add_tax_field(form: FormWidget, book: InvoiceBook, *, is_for_dues: bool) -> ComboField:
+def _add_tax_field(form: FormWidget, book: InvoiceBook, proposed: Taxation | None) -> ComboField:
     territory = book.seller.territory
     taxes = ComboField([(regime, _(regime.label)) for regime in Taxation if regime.territory is territory])
-    last_taxation = book.find_last_taxation(is_for_dues=is_for_dues)
-    taxes.setCurrentIndex(taxes.findData(last_taxation) if last_taxation else -1)
+    taxes.setCurrentIndex(taxes.findData(proposed) if proposed else -1)
     form.add(
         "taxation",
         _("VAT") if territory is Territory.METROPOLE else _("TGC"),

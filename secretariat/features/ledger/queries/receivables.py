@@ -66,6 +66,7 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             paid=paid,
             receipt_name=receivable.receipt_name,
             held=held,
+            taxation=receivable.taxation,
             is_person=party_kind is PartyKind.PERSON,
             year=_format_season(receivable, first_month),
         )

@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import pgettext
 from secretariat.core.structs import Struct
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
     AccountingBasis,
@@ -219,6 +220,7 @@ class ReceivableRow(Struct, frozen=True, kw_only=True):
     receipt_name: str = ""
     held: Decimal = ZERO  # what cheques kept for later will pay
     is_person: bool = False  # the other party is a person of the directory
+    taxation: Taxation | None = None  # of a sale or a place whose price was typed before tax
     parts: tuple[tuple[date, Decimal], ...] = ()  # the balance by due date, for a due with instalments or rises
 
     @property

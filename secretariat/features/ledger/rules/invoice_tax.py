@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.association.rules import Territory
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -30,6 +31,10 @@ class Taxation(TextChoices):
     def rate(self) -> Decimal:
         """Return the tax rate as a percentage; 0 if no tax is charged."""
         return _VAT_RATES.get(self) or _TGC_RATES.get(self) or ZERO
+
+    def add_tax(self, net: Decimal, currency: Currency) -> Decimal:
+        """Return an amount with its tax. ``remove_tax`` gives the same ``net`` back."""
+        return net + round_half_up(net * self.rate / 100, currency)
 
     def remove_tax(self, amount: Decimal, currency: Currency) -> Decimal:
         """Return an amount without the tax that it includes."""
@@ -64,3 +69,11 @@ _VAT_RATES = {
     Taxation.VAT_OVERSEAS: Decimal("8.5"),
 }
 _TGC_RATES = {Taxation.TGC_SERVICES: Decimal(6), Taxation.TGC: Decimal(11)}
+
+
+def format_price(price: Decimal, taxation: Taxation | None, currency: Currency) -> str:
+    """Format a price for a screen: with both its amounts if it was typed before tax."""
+    if taxation is None or not price:
+        return format_money(price, currency)
+    net = format_money(taxation.remove_tax(price, currency), currency)
+    return _("{net} before tax ({amount} including tax)", net=net, amount=format_money(price, currency))

@@ -15,6 +15,8 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.money import EUR, Currency
 from secretariat.features.dues.rules.rate_validation import find_activity_errors, find_rate_errors
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.ui.shared.price_fields import PriceEdit
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -29,7 +31,6 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.field_row import FieldMessage
-from secretariat.ui.widgets.value_edits import MoneyEdit
 
 
 def build_never_reduced_box() -> QCheckBox:
@@ -51,7 +52,7 @@ class RateLine(QWidget):
         self.category_id = rate.category_id if rate else None
         self.error = ""
         self.name = make_placeholder_edit(_(self.name_hint))
-        self.amount = with_accessible_name(MoneyEdit(currency=currency), _("Amount"), width=120)
+        self.amount = with_accessible_name(PriceEdit(currency=currency), _("Amount"), width=120)
         self.amount.setPlaceholderText(_("Amount"))
         self.payer = ComboField([(False, _("per person")), (True, _("per household"))])
         with_accessible_name(self.payer, _("Per person or per household"), min_width=150)
@@ -126,6 +127,7 @@ class RatesEditor(QWidget):
         super().__init__()
         self.lines: list[RateLine] = []
         self._currency = currency
+        self._taxation: Taxation | None = None
         self._has_households = has_households
         self._has_discounts = has_discounts
         self._min_rows = min_rows
@@ -182,6 +184,12 @@ class RatesEditor(QWidget):
         for line in self.lines:
             line.amount.set_currency(currency)
 
+    def set_taxation(self, taxation: Taxation | None) -> None:
+        """Choose the tax that is added to the typed amounts."""
+        self._taxation = taxation
+        for line in self.lines:
+            line.amount.set_taxation(taxation)
+
     def set_households_offered(self, is_offered: bool) -> None:
         """Show or hide « par personne / par famille ». Hiding it makes every rate individual."""
         self._has_households = is_offered
@@ -216,6 +224,7 @@ class RatesEditor(QWidget):
 
     def _append_line(self, rate: Rate | None) -> RateLine:
         line = self.line_type(rate, self._currency)
+        line.amount.set_taxation(self._taxation)
         previous = self.lines[-1].controls[-1] if self.lines else None
         self.lines.append(line)
         self._rows.addWidget(line)

@@ -9,6 +9,7 @@ from functools import partial
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import join_details
+from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.core.tones import Tone
 from secretariat.features.events.rows.events import EventDetail, EventRow, RegistrationRow
@@ -20,6 +21,7 @@ from secretariat.features.events.rules.events import (
     EventStatus,
     RegistrationState,
 )
+from secretariat.features.ledger.rules.invoice_tax import format_price
 from secretariat.ui.indicator_painting import PillSpec
 
 ASSEMBLY = "assembly"
@@ -160,8 +162,8 @@ def format_prices(detail: EventDetail) -> str:
 def _format_rates(detail: EventDetail) -> str:
     if not (detail.member_price or detail.guest_price):
         return ""
-    member = locale_formatting.format_money(detail.member_price, detail.currency)
-    guest = locale_formatting.format_money(detail.guest_price, detail.currency)
+    member = format_price(detail.member_price, detail.taxation, get_currency(detail.currency))
+    guest = format_price(detail.guest_price, detail.taxation, get_currency(detail.currency))
     return member if member == guest else _("{member} for members, {guest} for guests", member=member, guest=guest)
 
 
