@@ -16,7 +16,8 @@ from sqlalchemy.types import TypeDecorator, TypeEngine
 
 from secretariat.core.text_normalization import name_key
 
-Identifier = BigInteger().with_variant(Integer(), "sqlite")
+LargeInteger = BigInteger().with_variant(Integer(), "sqlite")
+Identifier = LargeInteger
 NormalizedString = String().with_variant(String(collation="C"), "postgresql")
 
 

@@ -138,6 +138,8 @@ FROZEN = {
     "0116_enrolment_sheet_text.py": "e4cf750f9d4e5461",
     "0117_partial_credit_notes.py": "216e62f019c393c6",
     "0118_result_parts.py": "75dffc646057cfa1",
+    "0119_illustrated_report.py": "3da8f2b3476d3d22",
+    "0120_price_taxes.py": "1219bc56d624d1d8",
 }
 
 

@@ -9,7 +9,9 @@ from secretariat.core.i18n import N_
 from secretariat.core.resources import resource_path
 
 _BUNDLED_NAME = re.compile(r"[a-z0-9_-]{1,64}")
-_ORGANISATION_CLAUSE = re.compile(r"\{% if headcount %\}.*?\{% endif %\}|\n\n\{% if tenders %\}.*?\{% endif %\}")
+_ORGANISATION_CLAUSE = re.compile(
+    r"\{% if (?:headcount|turnover) %\}.*?\{% endif %\}|\n\n\{% if tenders %\}.*?\{% endif %\}"
+)
 
 
 def load_default_template(name: str, *, has_organisations: bool = True) -> str:

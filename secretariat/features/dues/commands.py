@@ -29,7 +29,7 @@ from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.commands import clean_cheque_number
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
-from secretariat.features.members.commands import LARGEST_HEADCOUNT
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members.season_rows import SeasonChoice
 
 INVALID_PERCENT_MESSAGE = N_("Enter a whole percentage from 1 to 100, for example 50.")
@@ -51,6 +51,7 @@ class SaveScale(Struct, frozen=True, kw_only=True):
     late_from: date | None = None
     family_discount: FamilyDiscount | Unchanged | None = UNCHANGED  # a new scale then takes that of the one before
     taxation: Taxation | None = None  # the tax that the amounts include, if they were typed before tax
+    measure: SizeMeasure = SizeMeasure.HEADCOUNT
     lines: tuple[ScaleLineRow, ...] = ()
     reductions: tuple[Reduction, ...] = ()
 
@@ -121,6 +122,7 @@ class SaveEnrolment:
             run for a month.
         amount: The total of one member's due, or of her household's, instead of the proposed one.
         headcount: The headcount of one member on the day of her call, which replaces that of her due and her record.
+        turnover: The same, if the scale goes by turnover.
         reason: Why it has that amount. With the present amount, it replaces the reason of the last change.
         refund_method: How the excess that the change leaves was paid back. Without it, that stays as credit.
         refunded_on: When it was paid back, by default today.
@@ -141,6 +143,7 @@ class SaveEnrolment:
     offers_missed_weeks: bool = False
     amount: Decimal | None = None
     headcount: int | None = None
+    turnover: int | None = None
     reason: str = ""
     refund_method: PaymentMethod | None = None
     refunded_on: date | None = None
@@ -152,13 +155,19 @@ class SaveEnrolment:
             raise ValueError("an amount is set for one member at a time")
         check = FieldValidator(self)
         check.collapse_spaces("reason")
-        if self.headcount is not None:
-            check.check_range("headcount", 0, LARGEST_HEADCOUNT)
+        for measure in self.sizes:
+            check.check_range(measure.value, 0, measure.largest)
         if not self.party_ids:
             check.add_error("members", N_("Tick the members to renew."))
         if self.amount is not None and self.amount < 0:
             check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
         check.finish()
+
+    @property
+    def sizes(self) -> dict[SizeMeasure, int]:
+        """Return the headcount or the turnover that is given, by measure."""
+        sizes = {measure: measure.pick(self.headcount, self.turnover) for measure in SizeMeasure}
+        return {measure: size for measure, size in sizes.items() if size is not None}
 
     @property
     def edits(self) -> dict[int, EnrolmentEdit]:
@@ -181,6 +190,7 @@ class SimulateScale(Struct, frozen=True, kw_only=True):
     lines: tuple[ScaleLineRow, ...]
     reductions: tuple[Reduction, ...] = ()
     family_discount: FamilyDiscount | None = None
+    measure: SizeMeasure = SizeMeasure.HEADCOUNT
 
 
 class DeleteScale(Struct, frozen=True, kw_only=True):

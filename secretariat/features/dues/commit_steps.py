@@ -32,6 +32,7 @@ from secretariat.features.members.models import (
     Membership,
     Party,
     PartyMerge,
+    Turnover,
 )
 from secretariat.hookspecs.database import check, effect, notice
 
@@ -76,7 +77,7 @@ def end_unpaid_enrolments(unit: WriteUnit) -> None:
 
 @effect(
     FEATURE,
-    follows=(Membership, Headcount, HouseholdMember, MemberActivity, MemberDiscount),
+    follows=(Membership, Headcount, Turnover, HouseholdMember, MemberActivity, MemberDiscount),
     after=("dues.end_unpaid_enrolments",),
 )
 def follow_records(unit: WriteUnit) -> None:

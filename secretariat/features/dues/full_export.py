@@ -58,8 +58,9 @@ def _export_prices(archive: ExportArchive) -> None:
     if member_kind.has_persons:
         columns[N_("Per household")] = Category.is_per_household
     if member_kind.has_organisations:
-        columns[N_("Minimum headcount")] = ScaleLine.from_headcount
-        columns[N_("Maximum headcount")] = ScaleLine.to_headcount
+        columns[N_("Brackets")] = Scale.measure
+        columns[N_("Minimum")] = ScaleLine.from_headcount
+        columns[N_("Maximum")] = ScaleLine.to_headcount
     joins = (ScaleLine.scale_id == Scale.id, ScaleLine.category_id == Category.id)
     archive.add_records((_("Dues"), _("Rates")), columns, *joins)
 

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
-from secretariat.db.column_types import Cents, EnumType, Json
+from secretariat.db.column_types import Cents, EnumType, Json, LargeInteger
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
     PersonalDataSpec,
@@ -34,6 +34,7 @@ from secretariat.features.members.models import (
     MembershipState,
 )
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.hookspecs.people import PERSONAL_DATA
 
 LIST_OPERATION_PREFIX = "list:"
@@ -57,6 +58,9 @@ class Scale(Record):
     name: Mapped[str]
     effective_on: Mapped[date]
     prorata: Mapped[Prorata] = mapped_column(EnumType(Prorata), default=Prorata.NONE)
+    measure: Mapped[SizeMeasure] = mapped_column(
+        EnumType(SizeMeasure), default=SizeMeasure.HEADCOUNT, server_default="headcount"
+    )
     # The tax that its amounts and those of the season's activities include, if they were typed before tax.
     taxation: Mapped[Taxation | None] = mapped_column(EnumType(Taxation), default=None)
 
@@ -90,14 +94,17 @@ class Scale(Record):
 
 
 class ScaleLine(Record):
-    """Store an amount for a category, between two headcounts (both included; no upper bound on the last one)."""
+    """Store an amount for a category, between two bounds (both included; no upper bound on the last one).
+
+    The bounds are headcounts or turnovers, as the scale's ``measure`` says.
+    """
 
     __tablename__ = "scale_line"
 
     scale_id: Mapped[int] = mapped_column(ForeignKey("scale.id"), index=True)
     category_id: Mapped[int] = mapped_column(ForeignKey("category.id"), index=True)
-    from_headcount: Mapped[int] = mapped_column(default=0)
-    to_headcount: Mapped[int | None] = mapped_column(default=None)
+    from_headcount: Mapped[int] = mapped_column(LargeInteger, default=0)
+    to_headcount: Mapped[int | None] = mapped_column(LargeInteger, default=None)
     amount: Mapped[Decimal] = mapped_column(Cents)
     is_never_reduced: Mapped[bool] = mapped_column(default=False, server_default=false())
 
@@ -224,7 +231,9 @@ class Due(Receivable):
     )
     category_id: Mapped[int] = mapped_column(ForeignKey("category.id"), index=True, nullable=True)
     full_amount: Mapped[Decimal] = mapped_column(Cents, nullable=True)
+    # The size that it was priced with, in the measure of its scale only.
     headcount: Mapped[int | None] = mapped_column(default=None)
+    turnover: Mapped[int | None] = mapped_column(LargeInteger, default=None)
     reduction_percent: Mapped[int | None] = mapped_column(default=None)
     origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL, server_default="call")
 

@@ -25,7 +25,7 @@ from secretariat.features.members.mutations.company_groups import set_parents_by
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
 from secretariat.features.members.mutations.contacts import set_roles
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
-from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount
+from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_size
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
     build_person,
@@ -40,6 +40,7 @@ from secretariat.features.members.mutations.membership_states import change_memb
 from secretariat.features.members.mutations.party_names import update_party_names
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import AddressKind
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 _MEMBERS_PER_STEP = 5_000  # inserted between two updates of the progress
 _EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
@@ -193,8 +194,9 @@ def _apply_member_change(
             unit, EditMember(party_id=stored.party_id, version=stored.version, territory=territory, **edited_values)
         )
 
-    if "headcount" in values:
-        set_headcount(unit, stored.party_id, values["headcount"], values["headcount_on"])
+    for measure in SizeMeasure:
+        if measure in values:
+            set_size(unit, stored.party_id, measure, values[measure], values[measure.date_key])
     if "state" in values:
         membership: Membership = load_latest_membership(unit, stored.party_id)
         change_membership_state(unit, membership, values["state"], values["state_since"], "", _("Import"), today=today)

@@ -31,6 +31,7 @@ from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.fields.state_parsing import is_unpaid_section
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.formats.table_types import get_column_title
 from secretariat.importing.left_out import LeftOutAmount
 
@@ -85,7 +86,7 @@ class ListedDues:
         for index, party_id in self._lines.party_ids.items():
             listed = self._drafts[index].values
             stored = self._changes.records[party_id].values
-            values = {"headcount": listed["headcount"]} if "headcount" in listed else {}
+            values = {measure.value: listed[measure] for measure in SizeMeasure if measure in listed}
             if keys := [key for key in ("category", "state") if listed.get(key, stored[key]) != stored[key]]:
                 changed = self._changes.compare_fields(index).values
                 values |= {key: changed[key] for key in keys if key in changed}

@@ -16,12 +16,15 @@ from secretariat.features.member_import.understanding.known_records import Manua
 from secretariat.features.member_import.understanding.member_changes import ListSeason
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import (
+    SIZE_MODELS,
     Category,
     College,
     Contact,
+    DatedSize,
     Headcount,
     Membership,
     Party,
+    Turnover,
 )
 from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, PARTY_FACTS
@@ -49,9 +52,12 @@ def load_manual_edits(session: Session, season: ListSeason) -> ManualEditsByPart
         (Party, Party.id),
         (Membership, Membership.party_id),
         (Headcount, Headcount.party_id),
+        (Turnover, Turnover.party_id),
         (Contact, Contact.person_id),
     ):
-        operations = ("update", "insert") if kind is Headcount else ("update",)  # a new count replaces the last
+        operations = (
+            ("update", "insert") if issubclass(kind, DatedSize) else ("update",)
+        )  # a new count replaces the last
         query = (
             select(owner.label("party_id"), change.before, change.after, change.entry_id, entry.at)
             .join(journal_change, (change.table_name == kind.__tablename__) & (change.first_id == kind.id))
@@ -98,7 +104,7 @@ def _iter_field_values(
 ) -> Iterator[tuple[str, Any]]:
     """Yield ``(field, value)`` for a packed row of the journal, with a group's name in place of its id."""
     for name, value in (unpack_row_values(snapshot) or {}).items():
-        key = name.removesuffix("_id")
+        key = f"{kind.__tablename__}.{name}" if issubclass(kind, DatedSize) else name.removesuffix("_id")
         if name in _GROUP_MODELS and value:
             value = getattr(session.get(_GROUP_MODELS[name], value), "name", value)
         elif name in kind.__table__.c:
@@ -133,7 +139,8 @@ def _iter_form_entered_values(session: Session) -> Iterator[tuple[int, str, Any]
             if value and (id_, name) not in changed:
                 yield id_, name, value
 
-    headcount_ids = created_ids.where(change.table_name == Headcount.__tablename__)
-    counted = Headcount.id.in_(headcount_ids) & (Headcount.version == 1)  # never edited
-    for id_, count in session.execute(select(Headcount.party_id, Headcount.count).where(counted)):
-        yield id_, Headcount.count.key, count
+    for model in SIZE_MODELS.values():
+        size_ids = created_ids.where(change.table_name == model.__tablename__)
+        counted = model.id.in_(size_ids) & (model.version == 1)  # never edited
+        for id_, count in session.execute(select(model.party_id, model.count).where(counted)):
+            yield id_, f"{model.__tablename__}.count", count

@@ -37,8 +37,8 @@ from secretariat.features.members.rules.members import (
     State,
     parse_exact_share,
 )
+from secretariat.features.members.rules.sizes import SizeMeasure
 
-LARGEST_HEADCOUNT = 10_000_000
 _MAX_CATEGORY_VOTES = 1000
 _MAX_VALIDITY_YEARS = 20
 _COUNTRIES_WITH_CHECKED_POSTCODES = ("", "FR", "NC")
@@ -155,6 +155,8 @@ class NewMemberData(MemberFacts):
     kind: PartyKind = PartyKind.ORGANISATION
     headcount: int | None = None
     headcount_on: date | None = None
+    turnover: int | None = None
+    turnover_on: date | None = None
     left_on: date | None = None
     state: State = State.ACTIVE
     state_since: date | None = None
@@ -196,7 +198,8 @@ class AddMember(NewMemberData):
             check.require("last_name", N_("Enter the family name."))
         else:
             check.require("name", N_("Enter the organisation’s name."))
-        check.check_range("headcount", 0, LARGEST_HEADCOUNT)
+        for measure in SizeMeasure:
+            check.check_range(measure.value, 0, measure.largest)
         if self.amount is not None and self.amount < 0:
             check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
         if self.left_on and self.joined_on and self.left_on < self.joined_on:
@@ -254,15 +257,16 @@ class EditMember:
 
 
 class SetHeadcount(Struct, frozen=True, kw_only=True):
-    """Record an organisation's number of jobs on a date, replacing any count for the same date."""
+    """Record an organisation's headcount or turnover on a date, replacing any figure for the same date."""
 
     party_id: int
     count: int
     counted_on: date
+    measure: SizeMeasure = SizeMeasure.HEADCOUNT
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.check_range("count", 0, LARGEST_HEADCOUNT)
+        check.check_range("count", 0, self.measure.largest)
         check.finish()
 
 

@@ -9,10 +9,10 @@ from secretariat.features.association.export_archive import FULL_EXPORT, ExportA
 from secretariat.features.members import FEATURE
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import (
+    SIZE_MODELS,
     Consent,
     Contact,
     Guardianship,
-    Headcount,
     MemberPhoto,
     Membership,
     MembershipState,
@@ -103,10 +103,11 @@ def _export_history(archive: ExportArchive) -> None:
         },
         MembershipState.membership_id == Membership.id,
     )
-    archive.add_records(
-        (folder, _("Headcounts")),
-        {N_("Member"): Headcount.party_id, N_("Date"): Headcount.counted_on, N_("Headcount"): Headcount.count},
-    )
+    for measure, model in SIZE_MODELS.items():
+        archive.add_records(
+            (folder, measure.pick(_("Headcounts"), _("Turnovers"))),
+            {N_("Member"): model.party_id, N_("Date"): model.counted_on, measure.label: model.count},
+        )
 
     purposes = {purpose.value: purpose for purpose in Purpose}
     names = dict(archive.session.execute(select(Party.id, Party.name)).all())

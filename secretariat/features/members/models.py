@@ -10,11 +10,12 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
-from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, NormalizedString
+from secretariat.db.column_types import Cents, EnumType, Json, LargeInteger, NameKeyType, NormalizedString
 from secretariat.db.model_base import FREE_FIELDS, Record
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraKind, PaperAudience, PaperValidity, SheetUse
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members.season_rows import SeasonChoice
 
 _IS_PERSON = text("kind = 'person'")
@@ -195,15 +196,32 @@ class PartyAddress(Record):
     country: Mapped[str] = mapped_column(default="FR")
 
 
-class Headcount(Record):
-    """Store an organisation's number of jobs on a date. The latest count applies."""
-
-    __tablename__ = "headcount"
-    __extra__ = (UniqueConstraint("party_id", "counted_on"),)
+class SizeColumns:
+    """The columns of an organisation's size on a date, in one measure. The latest figure applies."""
 
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=FOLLOWS_MERGE)
     counted_on: Mapped[date]
     count: Mapped[int]
+
+
+class Headcount(SizeColumns, Record):
+    """A number of jobs."""
+
+    __tablename__ = "headcount"
+    __extra__ = (UniqueConstraint("party_id", "counted_on"),)
+
+
+class Turnover(SizeColumns, Record):
+    """The last yearly turnover that is known on a date, in whole euros or francs."""
+
+    __tablename__ = "turnover"
+    __extra__ = (UniqueConstraint("party_id", "counted_on"),)
+
+    count: Mapped[int] = mapped_column(LargeInteger)
+
+
+DatedSize = Headcount | Turnover
+SIZE_MODELS: dict[SizeMeasure, type[DatedSize]] = {SizeMeasure.HEADCOUNT: Headcount, SizeMeasure.TURNOVER: Turnover}
 
 
 class Membership(Record):

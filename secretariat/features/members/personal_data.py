@@ -40,6 +40,7 @@ from secretariat.features.members.models import (
     PartyMerge,
     PartyName,
     SavedList,
+    Turnover,
 )
 from secretariat.features.members.rules.field_definitions import (
     ADDRESS_FACTS,
@@ -138,6 +139,12 @@ PERSONAL_DATA_SPECS = (
             kept_column(Headcount.count, N_("Headcount")),
         ),
         whose=(Headcount.party_id,),
+    ),
+    PersonalDataSpec(
+        Turnover,
+        N_("Turnovers"),
+        (kept_column(Turnover.counted_on, N_("Day")), kept_column(Turnover.count, N_("Turnover"))),
+        whose=(Turnover.party_id,),
     ),
     PersonalDataSpec(
         PartyDomain,

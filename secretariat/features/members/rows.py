@@ -20,6 +20,7 @@ from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.field_definitions import AddressFacts, PartyFacts, PersonFacts
 from secretariat.features.members.rules.filter_criteria import Criterion
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 
 class CompanyGroup(NamedTuple):
@@ -201,6 +202,7 @@ class MemberDetail(PartyFacts):
     represents: tuple[ContactRow, ...]
     addresses: tuple[AddressRow, ...]
     headcounts: tuple[MemberHeadcountRow, ...]
+    turnovers: tuple[MemberHeadcountRow, ...] = ()
     domains: tuple[str, ...]
     consents: tuple[ConsentRow, ...]
     former_names: tuple[str, ...] = ()
@@ -216,9 +218,8 @@ class MemberDetail(PartyFacts):
         """Return the current membership, or None for a party who never was a member."""
         return self.memberships[0] if self.memberships else None
 
-    @property
-    def latest_headcount(self) -> MemberHeadcountRow | None:
-        return self.headcounts[0] if self.headcounts else None
+    def get_latest_size(self, measure: SizeMeasure) -> MemberHeadcountRow | None:
+        return next(iter(measure.pick(self.headcounts, self.turnovers)), None)
 
     @property
     def first_housemate(self) -> RelativeRow | None:
@@ -388,7 +389,7 @@ class PayerRow(Struct, frozen=True, kw_only=True):
 
 
 class ExistingMember(Struct, kw_only=True):
-    """Hold a stored member: ``values`` by field key, contacts, and headcounts by date."""
+    """Hold a stored member: ``values`` by field key, contacts, and the figures of each measure by date."""
 
     party_id: int
     version: int
@@ -398,7 +399,7 @@ class ExistingMember(Struct, kw_only=True):
     is_departement_manual: bool = False
     former_names: tuple[str, ...] = ()
     contacts: list[ContactRow] = msgspec.field(default_factory=list)
-    headcounts: dict[date, int] = msgspec.field(default_factory=dict)
+    sizes: dict[SizeMeasure, dict[date, int]] = msgspec.field(default_factory=dict)
 
 
 TextsByParty = Mapping[int, tuple[str, ...]]

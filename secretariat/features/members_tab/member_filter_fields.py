@@ -177,6 +177,7 @@ def _list_main_fields(member_kind: MemberKind) -> list[MemberFilterField]:
         MemberFilterField("college", _("College"), FilterFieldType.WORD, get("college_id")),
         MemberFilterField("domain", _("Domain"), FilterFieldType.WORD, get("domains")),
         MemberFilterField("headcount", _("Headcount"), FilterFieldType.NUMBER, get("headcount")),
+        MemberFilterField("turnover", _("Turnover"), FilterFieldType.NUMBER, get("turnover")),
         MemberFilterField("balance", _("Balance"), FilterFieldType.NUMBER, get("balance")),
         MemberFilterField("called", _("Dues requested from members"), FilterFieldType.NUMBER, get("called")),
         MemberFilterField("paid", _("Dues paid"), FilterFieldType.NUMBER, get("paid")),

@@ -62,6 +62,7 @@ class MemberRow(Struct, frozen=True, kw_only=True):
     postcode: str
     departement: str
     headcount: int | None
+    turnover: int | None = None
     state: State  # of the membership
     dues_status: DuesStatus
     status: MemberStatus  # as shown: ``dues_status`` for an active member, else ``state``

@@ -8,14 +8,14 @@ from datetime import date
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_date, format_number
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import name_key
 from secretariat.db.change_journal import load_journal_history
-from secretariat.features.association.queries import has_automatic_dues
+from secretariat.features.association.queries import has_automatic_dues, load_currency
 from secretariat.features.members.fields.importable_fields import BILLING, BY_KEY, POSTAL
 from secretariat.features.members.fields.value_text import format_field_value
-from secretariat.features.members.models import Category, College, Headcount, Party
+from secretariat.features.members.models import Category, College, Party
 from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.features.members.rows import AddressRow, MemberDetail
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
@@ -27,6 +27,7 @@ from secretariat.features.members.rules.field_definitions import (
 )
 from secretariat.features.members.rules.members import AddressKind, PartyKind
 from secretariat.features.members.rules.required_papers import rank_paper
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.merge.queries import find_duplicate_dues
 from secretariat.features.merge.rows import FieldComparison
 from secretariat.features.merge.rules import ComparedValue, is_preferred_value
@@ -35,7 +36,6 @@ from secretariat.features.merge.rules import ComparedValue, is_preferred_value
 NAME = Party.name.key
 ADDRESS = "address"
 EXTRA = "extra."
-HEADCOUNT = Headcount.__tablename__
 CATEGORY = Category.__tablename__
 COLLEGE = College.__tablename__
 
@@ -133,7 +133,7 @@ def _iter_field_values(
     for key, columns in COLUMNS_BY_FIELD.items():
         yield key, replace(_build_field_value(key, detail, duplicate), recency=find_last_entry_id(*columns))
         if key == NAME:
-            yield HEADCOUNT, _build_headcount_value(detail)
+            yield from ((measure.value, _build_size_value(session, detail, measure)) for measure in SizeMeasure)
     for address in detail.addresses:
         address_value = _build_address_value(address, address.name, address.attention)
         yield address.kind.value, replace(address_value, recency=find_last_entry_id())
@@ -169,12 +169,12 @@ def _build_field_value(key: str, detail: MemberDetail, duplicate: MemberDetail) 
     return ComparedValue(text=text)
 
 
-def _build_headcount_value(detail: MemberDetail) -> ComparedValue:
-    if not detail.headcounts:
+def _build_size_value(session: Session, detail: MemberDetail, measure: SizeMeasure) -> ComparedValue:
+    latest = detail.get_latest_size(measure)
+    if latest is None:
         return ComparedValue(text="")
-    latest = detail.headcounts[0]
     note = _("counted on {date}", date=format_date(latest.counted_on))
-    text = ngettext("{count} employee", "{count} employees", latest.count, shown=format_number(latest.count))
+    text = measure.format_size(latest.count, load_currency(session))
     return ComparedValue(text=text, note=note, recency=latest.counted_on.toordinal())
 
 

@@ -10,6 +10,7 @@ from collections.abc import Collection
 from typing import Any
 
 from sqlalchemy import Column, select
+from sqlalchemy.orm import Query
 
 from secretariat.db.model_base import Record
 from secretariat.db.partial_revert import (
@@ -31,7 +32,8 @@ from secretariat.features.mail.rules.message_states import (
     MessageState,
 )
 from secretariat.features.members.models import (
-    Headcount,
+    SIZE_MODELS,
+    DatedSize,
     Membership,
     OnMerge,
     Party,
@@ -50,7 +52,6 @@ from secretariat.features.merge.deduplication import deduplicate_moved_rows, mer
 from secretariat.features.merge.field_comparison_queries import (
     COLUMNS_BY_FIELD,
     EXTRA,
-    HEADCOUNT,
     NAME,
 )
 from secretariat.features.merge.membership_merging import merge_memberships
@@ -117,21 +118,27 @@ def _take_values(unit: WriteUnit, kept: Party, absorbed: Party, taken_keys: Coll
 
 
 def _drop_rejected_rows(unit: WriteUnit, kept: Party, absorbed: Party, taken_keys: Collection[str]) -> None:
-    """Delete the addresses and headcounts that conflict with the chosen ones."""
+    """Delete the addresses, headcounts and turnovers that conflict with the chosen ones."""
     session = unit.session
     for kind in AddressKind:
         loser = kept if kind.value in taken_keys else absorbed
         for address in session.query(PartyAddress).filter_by(party_id=loser.id, kind=kind).all():
             unit.delete(address)
 
-    winner, loser = (absorbed, kept) if HEADCOUNT in taken_keys else (kept, absorbed)
-    chosen = session.query(Headcount).filter_by(party_id=winner.id).order_by(Headcount.counted_on.desc()).first()
-    losing_counts = session.query(Headcount).filter_by(party_id=loser.id).order_by(Headcount.counted_on.desc()).all()
-    if chosen is not None and losing_counts and losing_counts[0].count == chosen.count:
-        return  # both records end on the same count
-    for headcount in losing_counts:
-        if chosen is None or headcount.counted_on >= chosen.counted_on:
-            unit.delete(headcount)
+    for measure, model in SIZE_MODELS.items():
+        winner, loser = (absorbed, kept) if measure in taken_keys else (kept, absorbed)
+        _drop_rejected_sizes(unit, model, winner, loser)
+
+
+def _drop_rejected_sizes(unit: WriteUnit, model: type[DatedSize], winner: Party, loser: Party) -> None:
+    latest_first: Query[Any] = unit.session.query(model).order_by(model.counted_on.desc())
+    chosen = latest_first.filter_by(party_id=winner.id).first()
+    losing_sizes = latest_first.filter_by(party_id=loser.id).all()
+    if chosen is not None and losing_sizes and losing_sizes[0].count == chosen.count:
+        return  # both records end on the same figure
+    for size in losing_sizes:
+        if chosen is None or size.counted_on >= chosen.counted_on:
+            unit.delete(size)
 
 
 def _keep_one_signature(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None:

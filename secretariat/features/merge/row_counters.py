@@ -15,13 +15,14 @@ from secretariat.features.events.models import Registration
 from secretariat.features.ledger.models import Invoice, Payment, Receivable, Transaction
 from secretariat.features.mail.models import Message
 from secretariat.features.meetings.models.proxies import Proxy
-from secretariat.features.members.models import Contact, Headcount
+from secretariat.features.members.models import Contact, Headcount, Turnover
 from secretariat.features.tasks.models import Note, PartyFile, Task
 from secretariat.hookspecs.people import MERGE_COUNTERS, RowCounter
 
 _COUNTERS = (
     RowCounter(Contact, "people", lambda count: ngettext("{count} contact", "{count} contacts", count)),
     RowCounter(Headcount, "people", lambda count: ngettext("{count} headcount", "{count} headcounts", count)),
+    RowCounter(Turnover, "euro", lambda count: ngettext("{count} turnover", "{count} turnovers", count)),
     RowCounter(Due, "euro", lambda count: ngettext("{count} due", "{count} dues", count)),
     RowCounter(Payment, "euro", lambda count: ngettext("{count} payment", "{count} payments", count)),
     RowCounter(Receivable, "euro", lambda count: ngettext("{count} amount owed", "{count} amounts owed", count)),

@@ -79,6 +79,17 @@ def test_an_invoice_is_issued_once_printed_and_cancelled(run: Run, demo: Path, t
     assert [row["cancelled_by"] for row in run_json(run, demo, "invoices", "list")] == [*earlier, note["number"], ""]
 
 
+def test_an_invoice_is_lowered_by_a_sum_on_one_of_its_places(run: Run, demo: Path) -> None:
+    place = run_json(run, demo, "debts")[-1]["reference"]
+    (invoice,) = run_json(run, demo, "invoices", "issue", place, "--tax", "vat-20")
+    lower = ("invoices", "lower", invoice["number"], "--reason", "Retard")
+
+    (note,) = run_json(run, demo, *lower, "--place", place, "--amount", "1,20")
+
+    assert (note["lowers"], note["cancels"], note["total"]) == (invoice["number"], "", "1.20")
+    assert run("--db", demo, *lower).code == 1
+
+
 def test_crediting_an_unknown_invoice_fails(run: Run, demo: Path) -> None:
     refused = run("--db", demo, "invoices", "credit", "FAC-1", "--reason", "?")
 

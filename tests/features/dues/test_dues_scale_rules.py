@@ -61,7 +61,7 @@ def test_bracket_bounds_are_inclusive() -> None:
         (
             (build_line(0, 9), build_line(10, 50)),
             1,
-            "{name} n’a pas de tarif au-delà de 50 salariés. Laissez vide le maximum de la tranche 10–50.",
+            "{name} n’a pas de tarif au-delà de 50. Laissez vide le maximum de la tranche 10–50.",
         ),
         (
             (build_line(0, 9), build_line(10, 5), build_line(10, None)),

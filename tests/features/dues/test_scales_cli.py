@@ -28,6 +28,19 @@ def test_every_command_of_the_treasurer_takes_json() -> None:
     assert without_json == []
 
 
+def test_a_scale_is_added_by_turnover_and_before_tax(run: Run, demo: Path) -> None:
+    category = run_json(run, demo, "scales", "list")[0]["lines"][0]["category"]
+    add = ("scales", "add", "Nouveau", "31/12")
+    options = ("--by", "turnover", "--before-tax", "vat-20")
+
+    assert run("--db", demo, *add, *options).code == 1  # its brackets would be the former headcounts
+    run_json(run, demo, *add, f"{category}=100", f"{category}:50000000=500", *options)
+
+    scale = run_json(run, demo, "scales", "list")[0]
+    assert (scale["measure"], scale["taxation"]) == ("turnover", "vat-20")
+    assert [line["amount"] for line in scale["lines"][:2]] == ["120.00", "600.00"]
+
+
 def test_a_scale_is_simulated_with_dry_run_then_added(run: Run, demo: Path) -> None:
     before = run_json(run, demo, "scales", "list")
     category = before[0]["lines"][0]["category"]

@@ -124,6 +124,7 @@ def test_the_letters_give_the_reason_and_ask_only_for_the_rest(app: Application,
 
     assert "en déduction de notre facture FAC-2027-0001" in note
     assert "Geste commercial" in note
+    assert note.count("Avoir AV-2027-0001") == 2  # as its subject, and above the parties
     assert "régler 480,00" in read_letter(app, invoice_id)
 
 

@@ -69,6 +69,8 @@ SAMPLES = {
     "departement": Sample("17"),
     "category": Sample("Partenaire"),
     "college": Sample("Écoles"),
+    "turnover": Sample("850000"),
+    "turnover_on": Sample("30/06/2024", beside=(("turnover", "12000"),)),
     "headcount": Sample("417"),
     "headcount_on": Sample("30/06/2024", beside=(("headcount", "12"),)),
     "joined_on": Sample("07/08/2019"),

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
-from secretariat.core.errors import NotFoundError
+from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.money import get_currency, parse_amount
@@ -22,12 +22,13 @@ from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, format_
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.text.scale_phrases import format_expected_total, format_unpriced_count
 from secretariat.features.ledger.rules.invoice_tax import Taxation, format_price
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.features.dues.rows.scales import ScaleDetail
 
-_SCALE_LINE_PATTERN = re.compile(r"(?P<category>.+?)(?::(?P<from_headcount>[0-9]{1,7}))?=(?P<amount>.+)")
+_SCALE_LINE_PATTERN = re.compile(r"(?P<category>.+?)(?::(?P<from_headcount>[0-9]{1,12}))?=(?P<amount>.+)")
 
 
 def add_commands(commands: Subparsers) -> None:
@@ -52,6 +53,7 @@ def add_commands(commands: Subparsers) -> None:
         choices=[taxation.value for taxation in Taxation if taxation.rate],
         help=_("add this tax to the typed amounts"),
     )
+    add_parser.add_argument("--by", choices=[measure.value for measure in SizeMeasure], help=_("Brackets"))
     add_never_reduced_options(add_parser)
     add_parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving"))
 
@@ -60,7 +62,7 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
     """Print the dues scales with their brackets, newest first."""
     detail = context.app.dues.scale_detail()
     if arguments.json:
-        echo_json_rows(detail.scales, "name effective_on prorata years lines reductions taxation")
+        echo_json_rows(detail.scales, "name effective_on prorata years lines reductions taxation measure")
         return
 
     if not context.app.member_kind.has_organisations:
@@ -116,18 +118,25 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
     marks = {normalize(line.category): line.is_never_reduced for line in (*new_lines, *latest_lines)}
     marks |= read_never_reduced(arguments, marks)
 
+    measure = SizeMeasure(arguments.by or (latest.measure if latest else SizeMeasure.HEADCOUNT))
+    if latest and measure is not latest.measure and not all(line.is_flat for line in unchanged_lines):
+        raise UserError(N_("Give the new brackets of every category that has some."))
+
     scale = SaveScale(
         name=arguments.name,
         effective_on=parse_date(arguments.day, DateTense.COMING, app.today),
         lines=tuple(replace(line, is_never_reduced=marks[normalize(line.category)]) for line in lines),
         prorata=Prorata(arguments.prorata or (latest.prorata if latest else Prorata.NONE)),
         taxation=taxation,
+        measure=measure,
         late_percent=latest.late_percent if latest else None,
         late_from=latest.late_from if latest else None,
         reductions=latest.reductions if latest else (),
     )
 
-    trial = SimulateScale(effective_on=scale.effective_on, lines=scale.lines, reductions=scale.reductions)
+    trial = SimulateScale(
+        effective_on=scale.effective_on, lines=scale.lines, reductions=scale.reductions, measure=measure
+    )
     total = app.dues.simulate_scale(trial)
     if not arguments.dry_run:
         app.dues.save_scale(scale)

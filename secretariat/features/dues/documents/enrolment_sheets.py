@@ -7,7 +7,7 @@ import textwrap
 from collections.abc import Callable, Iterator, Sequence
 
 from secretariat.core.i18n import N_, _, document_language, ngettext, pgettext
-from secretariat.core.locale_formatting import format_iban, format_short_date, join_details, join_texts
+from secretariat.core.locale_formatting import format_iban, format_number, format_short_date, join_details, join_texts
 from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
 from secretariat.features.association.rules import Territory
@@ -27,6 +27,7 @@ from secretariat.features.members.rules.extra_fields import (
     SheetUse,
     format_extra_value,
 )
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.document_series import write_series
 from secretariat.pdf.handwritten_form import (
@@ -192,13 +193,14 @@ def _list_person_sections(offer: SheetOffer, member: SheetMember) -> Iterator[Ha
 def _list_organisation_sections(offer: SheetOffer, member: SheetMember) -> Iterator[HandwrittenSection]:
     own = member.own
     registry = "RIDET" if offer.association.territory is Territory.CALEDONIE else "SIRET"
-    headcount = "" if member.headcount is None else str(member.headcount)
+    measure = offer.rates[0].measure if offer.rates else SizeMeasure.HEADCOUNT
+    size = measure.pick(member.headcount, member.turnover)
     identity = (
         _build_row(WritingBox(_("Legal name"), own.name, 6.4), WritingBox(_("Legal form"), member.legal_form, 3.1)),
         _build_row(
             WritingBox(registry, member.registry_number, 3),
-            WritingBox(_("Headcount"), headcount, 1.9),
-            WritingBox(_("Website"), member.website, 4.7),
+            WritingBox(_(measure.label), "" if size is None else format_number(size), measure.pick(1.9, 3)),
+            WritingBox(_("Website"), member.website, measure.pick(4.7, 3.6)),
         ),
         _build_address_row(own, _("Address")),
         _build_row(_build_phone_blank(own, 3.75), WritingBox(_("E-mail"), own.email, 5.85)),
@@ -256,7 +258,8 @@ def _list_offered_rates(offer: SheetOffer, member: SheetMember) -> list[SheetRat
 def _is_own_rate(rate: SheetRate, member: SheetMember) -> bool:
     if rate.line.category_id != member.category_id:
         return False
-    return rate.line.is_flat or (member.headcount is not None and rate.line.covers(member.headcount))
+    size = rate.measure.pick(member.headcount, member.turnover)
+    return rate.line.is_flat or (size is not None and rate.line.covers(size))
 
 
 def list_prices(offer: SheetOffer, member: SheetMember) -> dict[str, tuple[TickLine, ...]]:

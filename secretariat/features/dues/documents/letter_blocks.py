@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_date, format_iban, format_money, format_short_date
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
@@ -18,6 +18,7 @@ from secretariat.features.dues.rules.shares import ShareKind, sum_shares
 from secretariat.features.dues.text.payment_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.pdf.letter_content import LetterLink, LetterTable, PaymentInstructions, ReplyCoupon
 from secretariat.pdf.qr import SepaTransfer
 
@@ -253,17 +254,21 @@ def join_due_references(dues: Sequence[DueRow]) -> str:
     return text
 
 
-def build_headcount_coupon(association: AssociationDetail, reader: MemberAddressee, counted_on: date) -> ReplyCoupon:
-    """Build the reply coupon on which a member declares its number of employees on a date."""
+def build_size_coupon(
+    association: AssociationDetail, reader: MemberAddressee, measure: SizeMeasure, counted_on: date
+) -> ReplyCoupon:
+    """Build the reply coupon on which a member declares its number of employees or its turnover on a date."""
+    title = measure.pick(
+        N_("Headcount of {name} (member no. {number})"), N_("Turnover of {name} (member no. {number})")
+    )
+    figure = measure.pick(N_("Number of employees on {date}"), N_("Last yearly turnover known on {date}"))
     return ReplyCoupon(
-        title=_("Headcount of {name} (member no. {number})", name=reader.name, number=reader.number),
-        labels=(
-            _("Number of employees on {date}", date=format_date(counted_on)),
-            _("Name, date and signature"),
-        ),
+        title=_(title, name=reader.name, number=reader.number),
+        labels=(_(figure, date=format_date(counted_on)), _("Name, date and signature")),
         return_text=_(
-            "To be returned, even if the headcount is the same: {address}. It is used to compute your dues; you may "
+            "To be returned, even if {measure} is the same: {address}. It is used to compute your dues; you may "
             "see it and have it corrected at any time.",
+            measure=measure.pick(_("the headcount"), _("the turnover")),
             address=association.email or f"{association.name}, {format_registered_address(association)}",
         ),
     )

@@ -8,13 +8,14 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money
+from secretariat.core.money import get_currency
 from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.documents.letter_blocks import (
     build_dues_table,
-    build_headcount_coupon,
     build_payment_instructions,
+    build_size_coupon,
     join_due_references,
 )
 from secretariat.features.dues.rows.debts import Debtor
@@ -38,6 +39,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_types import Placeholder
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.pdf.letter_content import LetterPart
 
 
@@ -134,12 +136,15 @@ class DuesCallLetters(DebtLetters):
     activity_names: Mapping[int, str] = field(default_factory=dict)
     supplement_ids: frozenset[int] = frozenset()
     is_taxed: bool = False
+    measure: SizeMeasure = SizeMeasure.HEADCOUNT
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the headcount coupon for a due with a bracket, or else the inherited block."""
         due = self._get_due(addressee)
         if placeholder == COUPON and due.bracket:
-            return build_headcount_coupon(self.stationery.association, self.readers[addressee.party_id], due.called_on)
+            return build_size_coupon(
+                self.stationery.association, self.readers[addressee.party_id], self.measure, due.called_on
+            )
         return super().build_placeholder_part(placeholder, addressee)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
@@ -162,7 +167,9 @@ class DuesCallLetters(DebtLetters):
             "called": _("{amount} including tax", amount=called) if self.is_taxed else called,
             "rest": self._format_money(due.unpaid),
             "period": format_due_period(due),
-            "headcount": _format_headcount(due.headcount) if due.bracket else "",
+            **_build_size_values(
+                self, self.measure, self.measure.pick(due.headcount, due.turnover) if due.bracket else None
+            ),
             "reduction": reduction,
             "activities": format_activities_phrase(enrollees, self.activity_names, self.supplement_ids),
             "discount": format_applied_discount(enrollees, due.reduction, self.stationery.association.currency),
@@ -191,27 +198,35 @@ class DuesCallLetters(DebtLetters):
 
 @dataclass(frozen=True, kw_only=True)
 class HeadcountRequestLetters(LetterCorrespondence):
-    """Render the letters that ask members for their headcount on the date ``counted_on``.
+    """Render the letters that ask members for their headcount or turnover on the date ``counted_on``.
 
     ``headcounts`` are those known for that date, by party id, and ``season`` names the season that they price.
     """
 
     headcounts: Mapping[int, int | None]
+    measure: SizeMeasure
     counted_on: date
     season: str
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the headcount coupon, which is this letter's only block."""
-        return build_headcount_coupon(self.stationery.association, self.readers[addressee.party_id], self.counted_on)
+        return build_size_coupon(
+            self.stationery.association, self.readers[addressee.party_id], self.measure, self.counted_on
+        )
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the season, the known headcount and the date on which to count."""
         return {
             "year": self.season,
-            "headcount": _format_headcount(self.headcounts[addressee.party_id]),
+            **_build_size_values(self, self.measure, self.headcounts[addressee.party_id]),
+            "by_turnover": self.measure is SizeMeasure.TURNOVER,
             "counted_on": format_date(self.counted_on),
         }
 
 
-def _format_headcount(count: int | None) -> str:
-    return ngettext("{count} employee", "{count} employees", count) if count else ""
+def _build_size_values(letters: LetterCorrespondence, measure: SizeMeasure, size: int | None) -> dict[str, str]:
+    """Build the template value of each measure. Only that of the scale has a text, if the size is known."""
+    currency = get_currency(letters.stationery.association.currency)
+    return {
+        other.value: other.format_size(size, currency) if size and other is measure else "" for other in SizeMeasure
+    }

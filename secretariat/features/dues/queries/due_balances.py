@@ -66,6 +66,7 @@ class _DueRecord(NamedTuple):
     category: str
     bracket: str
     headcount: int | None
+    turnover: int | None
     full_amount: Decimal
     reduction_percent: int | None
     amount: Decimal
@@ -201,6 +202,7 @@ def _select_due_records(ledger: DuesBalanceSql) -> Select[Any]:
         "category": Category.name,
         "bracket": Due.bracket,
         "headcount": Due.headcount,
+        "turnover": Due.turnover,
         "full_amount": Due.full_amount,
         "reduction_percent": Due.reduction_percent,
         "amount": ledger.amount,
@@ -282,6 +284,7 @@ def _build_due_row(
         category=due.category,
         bracket=due.bracket,
         headcount=due.headcount,
+        turnover=due.turnover,
         full_amount=due.full_amount,
         reduction_percent=due.reduction_percent,
         called=due.amount,

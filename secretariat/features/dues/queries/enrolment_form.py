@@ -130,7 +130,7 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
 
     headcount = None
     if len(choices) == 1 and prices.bracket_rate_ids:
-        (headcount,) = load_call_headcounts(session, terms, choices).values()
+        (headcount,) = load_call_headcounts(session, terms, prices.measure, choices).values()
 
     stops = find_stops(enrolled[0].changes) if enrolled and len(choices) == 1 else {}
     return SeasonOffer(
@@ -142,6 +142,7 @@ def load_season_offer(session: Session, today: date, party_ids: Collection[int],
         awaits_call=terms.last_day_to_pay is None,
         is_over=terms.ends_on < today and all(map(prices.is_over_for, enrolled)),
         bracket_rate_ids=prices.bracket_rate_ids,
+        measure=prices.measure,
         headcount=headcount,
         stopped_on={activity_id: stop.changed_on for activity_id, stop in stops.items()},
     )

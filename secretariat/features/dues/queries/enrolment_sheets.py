@@ -53,7 +53,13 @@ def load_sheet_offer(session: Session, today: date, year: int) -> SheetOffer:
     association = load_association_detail(session)
 
     rates = (
-        SheetRate(name=rate.name, line=line, is_per_household=rate.is_per_household, is_honorary=rate.is_honorary)
+        SheetRate(
+            name=rate.name,
+            line=line,
+            measure=prices.measure,
+            is_per_household=rate.is_per_household,
+            is_honorary=rate.is_honorary,
+        )
         for rate in session.scalars(select(Category).order_by(Category.position, Category.id))
         for line in prices.lines.get(rate.id, ())
     )
@@ -147,9 +153,12 @@ def load_sheet_members(
 
     contacts: dict[tuple[int, str], SheetContact] = {}
     headcounts: dict[int, int | None] = {}
+    turnovers: dict[int, int | None] = {}
     if any(addressee.is_organisation for addressee in addressees):
         contacts = _load_organisation_contacts(session, today)
-        headcounts = {member.party_id: member.headcount for member in load_members(session, today)}
+        for member in load_members(session, today):
+            headcounts[member.party_id] = member.headcount
+            turnovers[member.party_id] = member.turnover
 
     members = {}
     for addressee in sorted(addressees, key=lambda addressee: (addressee.sort_key, addressee.party_id)):
@@ -175,6 +184,7 @@ def load_sheet_members(
             registry_number=format_siret(party.siret) if party.siret else format_ridet(party.ridet),
             website=party.website,
             headcount=headcounts.get(party.id),
+            turnover=turnovers.get(party.id),
             category_id=choice.category_id,
             activity_ids=choice.activity_ids,
             values=party.extra,

@@ -14,10 +14,11 @@ from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import AdjustmentKind
-from secretariat.features.members.models import Headcount, HouseholdMember, Membership, Party
+from secretariat.features.members.models import SIZE_MODELS, HouseholdMember, Membership, Party
 from secretariat.features.members.queries.merges import select_absorbed_ids
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.members import State
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 CURRENT_STATES = (State.ACTIVE, State.SUSPENDED)
 
@@ -87,7 +88,7 @@ def load_withdrawn_ids(session: Session, *conditions: ColumnElement[bool], on: d
 def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -> list[Enrollee]:
     """Load members by name, with the rate on their records, and without activities or discount.
 
-    ``conditions`` filter each party and its latest membership. Ages and headcounts are those of the date ``on``.
+    ``conditions`` filter each party and its latest membership. Ages and sizes are those of the date ``on``.
     """
     # Unlike ``select_current_memberships``, this does not read every membership to load one payer.
     later = alias(Membership, "later")
@@ -104,7 +105,8 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
             Party.is_archived | Membership.state.not_in(CURRENT_STATES),
             Membership.joined_on,
             Membership.left_on,
-            select_headcount_on(on),
+            select_size_on(SizeMeasure.HEADCOUNT, on),
+            select_size_on(SizeMeasure.TURNOVER, on),
         )
         .select_from(Membership)
         .join(Party, Party.id == Membership.party_id)
@@ -116,7 +118,7 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
     members = []
     for row in session.execute(query):
         party_id, membership_id, category_id, number, name, household_id, born_on, has_left, joined_on = row[:9]
-        left_on, headcount = row[9:]
+        left_on, headcount, turnover = row[9:]
         member = Enrollee(
             party_id=party_id,
             membership_id=membership_id,
@@ -128,6 +130,7 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
             has_left=bool(has_left),
             joined_on=joined_on,
             headcount=headcount,
+            turnover=turnover,
             born_on=born_on,
             left_on=left_on,
         )
@@ -191,9 +194,10 @@ def load_enrollees_by_due(
     return by_due
 
 
-def select_headcount_on(day: date | ColumnElement[date]) -> ColumnElement[int]:
-    """Build the SQL expression for a party's latest headcount on or before a date, or else the first later one."""
-    counts = select(Headcount.count).where(Headcount.party_id == Party.id).limit(1).correlate_except(Headcount)
-    latest = counts.where(Headcount.counted_on <= day).order_by(Headcount.counted_on.desc())
-    first = counts.order_by(Headcount.counted_on)
+def select_size_on(measure: SizeMeasure, day: date | ColumnElement[date]) -> ColumnElement[int]:
+    """Build the SQL expression for a party's latest size on or before a date, or else the first later one."""
+    model = SIZE_MODELS[measure]
+    counts = select(model.count).where(model.party_id == Party.id).limit(1).correlate_except(model)
+    latest = counts.where(model.counted_on <= day).order_by(model.counted_on.desc())
+    first = counts.order_by(model.counted_on)
     return func.coalesce(latest.scalar_subquery(), first.scalar_subquery())

@@ -41,5 +41,9 @@ def load_expected_total(session: Session, draft: SimulateScale, today: date) -> 
             amounts.append(due.owed)
 
     return ExpectedTotal(
-        amount=sum(amounts, ZERO), count=len(amounts), unpriced_count=unpriced_count, currency=prices.currency.code
+        amount=sum(amounts, ZERO),
+        count=len(amounts),
+        unpriced_count=unpriced_count,
+        measure=prices.measure,
+        currency=prices.currency.code,
     )

@@ -86,6 +86,7 @@ def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
             late_from=scale.late_from,
             family_discount=scale.family_discount,
             taxation=scale.taxation,
+            measure=scale.measure,
         )
         for scale in session.scalars(select(Scale).order_by(Scale.effective_on.desc(), Scale.id.desc()))
     )

@@ -35,7 +35,7 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.invoices import is_credited
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.pending_messages import PendingMessage
-from secretariat.features.members.models import Headcount, MemberActivity, MemberDiscount, Membership
+from secretariat.features.members.models import SIZE_MODELS, MemberActivity, MemberDiscount, Membership
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.family_directory import FamilyDirectory
 
@@ -133,8 +133,11 @@ def has_other_debt_changed(outgoing: PendingMessage) -> bool:
 
 
 def has_new_headcounts(outgoing: PendingMessage) -> bool:
-    """Return whether all recipients declared a headcount after the message was written."""
-    return all(outgoing.has_changed(Headcount, Headcount.party_id == party_id) for party_id in outgoing.party_ids)
+    """Return whether all recipients declared a headcount or a turnover after the message was written."""
+    return all(
+        any(outgoing.has_changed(model, model.party_id == party_id) for model in SIZE_MODELS.values())
+        for party_id in outgoing.party_ids
+    )
 
 
 def has_reversed_payment(outgoing: PendingMessage) -> bool:

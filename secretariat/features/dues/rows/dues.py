@@ -69,6 +69,7 @@ class DueRow(Struct, frozen=True, kw_only=True):
     category: str
     bracket: str
     headcount: int | None
+    turnover: int | None = None
     full_amount: Decimal
     called: Decimal
     paid: Decimal

@@ -13,6 +13,7 @@ from secretariat.features.dues.rows.enrolment_plans import CallHeadcount
 from secretariat.features.dues.rules.class_changes import Lowering
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members.season_rows import SeasonChoice
 
 
@@ -27,7 +28,8 @@ class SeasonOffer(Struct, frozen=True, kw_only=True):
     awaits_call: bool  # dues are called, and those of this season are not yet
     is_over: bool
     bracket_rate_ids: frozenset[int]  # the rates whose price depends on the headcount
-    headcount: CallHeadcount | None  # only for one member, if some rate has brackets
+    measure: SizeMeasure
+    headcount: CallHeadcount | None  # in that measure; only for one member, if some rate has brackets
     stopped_on: Mapping[int, date] = msgspec.field(default_factory=dict)  # only for one member, by activity id
 
     @property

@@ -53,7 +53,7 @@ class SeasonTerms(Struct, frozen=True, kw_only=True):
 
 
 class CallHeadcount(Struct, frozen=True, kw_only=True):
-    """Hold the headcount that prices a member's due, None if it is unknown, and the day of the call."""
+    """Hold the headcount or turnover that prices a member's due, None if it is unknown, and the day of the call."""
 
     count: int | None
     counted_on: date
@@ -73,6 +73,7 @@ class PlannedDue(Struct, frozen=True, kw_only=True):
     label: str
     category: str
     headcount: int | None
+    turnover: int | None
     bracket: str
     full_amount: Decimal
     amount: Decimal

@@ -18,6 +18,7 @@ from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.rules.extra_fields import ExtraField, SheetUse
 from secretariat.features.members.rules.family_mail import FamilyMail
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 
 class SheetAudience(enum.StrEnum):
@@ -39,10 +40,11 @@ class SheetCustomField(Struct, frozen=True, kw_only=True):
 
 
 class SheetRate(Struct, frozen=True, kw_only=True):
-    """A rate, or one of its headcount brackets."""
+    """A rate, or one of its brackets."""
 
     name: str
     line: ScaleLineRow
+    measure: SizeMeasure = SizeMeasure.HEADCOUNT
     is_per_household: bool
     is_honorary: bool
 
@@ -121,6 +123,7 @@ class SheetMember(Struct, frozen=True, kw_only=True):
     registry_number: str = ""
     website: str = ""
     headcount: int | None = None
+    turnover: int | None = None
     category_id: int | None = None
     activity_ids: frozenset[int] = frozenset()
     values: Mapping[str, Any] | None = None

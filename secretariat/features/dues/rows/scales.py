@@ -12,6 +12,7 @@ from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 
 class CategoryChoice(Struct, frozen=True, kw_only=True):
@@ -52,6 +53,7 @@ class ScaleRow(Struct, frozen=True, kw_only=True):
     late_from: date | None = None
     family_discount: FamilyDiscount | None = None
     taxation: Taxation | None = None
+    measure: SizeMeasure = SizeMeasure.HEADCOUNT
 
 
 class ExpectedTotal(Struct, frozen=True, kw_only=True):
@@ -59,5 +61,6 @@ class ExpectedTotal(Struct, frozen=True, kw_only=True):
 
     amount: Decimal
     count: int
-    unpriced_count: int  # the rate or the headcount is missing
+    unpriced_count: int  # the rate or the size is missing
+    measure: SizeMeasure
     currency: str

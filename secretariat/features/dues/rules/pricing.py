@@ -21,6 +21,7 @@ from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, build_shares, round_to_total
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 _DIVISION_PRECISION = Decimal("1e-12")
 
@@ -48,6 +49,7 @@ class Enrollee:
     has_left: bool = False
     joined_on: date | None = None
     headcount: int | None = None
+    turnover: int | None = None
     activities: Mapping[int, Decimal] = field(default_factory=dict)
     changes: tuple[ClassChange, ...] = ()
     discount: Discount | None = None
@@ -60,6 +62,13 @@ class Enrollee:
     family_reduction: Decimal = ZERO
     is_family_reduction_fixed: bool = False
     family_rank: int = field(default=1, compare=False)
+
+    def get_size(self, measure: SizeMeasure) -> int | None:
+        return measure.pick(self.headcount, self.turnover)
+
+    def resize(self, measure: SizeMeasure, size: int | None) -> Self:
+        """Return the enrollee with another headcount or turnover."""
+        return replace(self, turnover=size) if measure is SizeMeasure.TURNOVER else replace(self, headcount=size)
 
     @property
     def household_ids(self) -> frozenset[int]:

@@ -1,13 +1,16 @@
-"""Validate the headcount brackets of a dues scale and find the line that applies to a member (COT-2)."""
+"""Validate the brackets of a dues scale and find the line that applies to a member (COT-2)."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_number
 from secretariat.core.structs import Struct
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 
 class InvalidBracketError(UserError):
@@ -27,7 +30,7 @@ class MissingScaleLineError(UserError):
 
 
 class ScaleLineRow(Struct, frozen=True, kw_only=True):
-    """Hold a category's amount between two headcounts, both included; the last bracket has no upper bound."""
+    """Hold a category's amount between two sizes, both included; the last bracket has no upper bound."""
 
     category_id: int
     category: str = ""
@@ -57,6 +60,7 @@ def encode_bracket(from_headcount: int, to_headcount: int | None) -> str:
 
 def format_bracket(bracket: str) -> str:
     """Format a headcount bracket code for display: « 10–25 », « 51 et + », or empty for a flat amount."""
+    bracket = re.sub("[0-9]+", lambda bound: format_number(int(bound[0])), bracket)
     if bracket.endswith("+"):
         return _("{count} and more", count=bracket[:-1])
     return bracket.replace("-", "–")
@@ -74,8 +78,10 @@ def find_bracket_errors(lines: Sequence[ScaleLineRow]) -> dict[int, UserError]:
     return errors
 
 
-def find_scale_line(lines: Iterable[ScaleLineRow], headcount: int | None, category: str) -> ScaleLineRow:
-    """Find the line that covers a headcount among the scale lines of one category.
+def find_scale_line(
+    lines: Iterable[ScaleLineRow], headcount: int | None, category: str, measure: SizeMeasure = SizeMeasure.HEADCOUNT
+) -> ScaleLineRow:
+    """Find the line that covers a size among the scale lines of one category.
 
     Raises ``MissingScaleLineError`` or ``MissingHeadcountError``.
     """
@@ -85,7 +91,12 @@ def find_scale_line(lines: Iterable[ScaleLineRow], headcount: int | None, catego
 
     for line in candidates:
         if headcount is None:
-            raise MissingHeadcountError(N_("The headcount is not known: enter it on the member's sheet."))
+            raise MissingHeadcountError(
+                measure.pick(
+                    N_("The headcount is not known: enter it on the member's sheet."),
+                    N_("The turnover is not known: enter it on the member’s record."),
+                )
+            )
         if line.covers(headcount):
             return line
     raise MissingScaleLineError(N_("The category “{category}” has no rate. Add it to the scale."), category=category)
@@ -123,9 +134,9 @@ def _find_category_errors(lines: Sequence[ScaleLineRow], indices: Sequence[int])
     if previous is None or previous.to_headcount is None:
         return {}
     unbounded = InvalidBracketError(
-        N_("“{category}” has no rate above {last} employees. Leave the maximum of {bracket} empty."),
+        N_("“{category}” has no rate above {last}. Leave the maximum of {bracket} empty."),
         category=previous.category,
-        last=previous.to_headcount,
+        last=format_number(previous.to_headcount),
         bracket=format_bracket(previous.bracket),
     )
     return {indices[-1]: unbounded}

@@ -93,6 +93,7 @@ def insert_dues(
             "bracket": collapse_spaces(due.bracket),
             "full_amount": due.full_amount,
             "headcount": due.headcount,
+            "turnover": due.turnover,
             "reduction_percent": due.reduction_percent,
             **common,
             "membership_id": due.holder.membership_id,

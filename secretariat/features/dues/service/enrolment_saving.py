@@ -12,7 +12,7 @@ from sqlalchemy import func, select
 
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying import Unchanged
-from secretariat.core.i18n import N_, ngettext
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.db.unit_of_work import WriteUnit
@@ -43,9 +43,9 @@ from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.reversals import refund_on_typed_date
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.models import Category, Headcount, Party
+from secretariat.features.members.models import SIZE_MODELS, Category, Party
 from secretariat.features.members.mutations.dues_options import check_discount
-from secretariat.features.members.mutations.edit_member import set_headcount
+from secretariat.features.members.mutations.edit_member import set_size
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import SeasonChoice
@@ -111,7 +111,11 @@ def _check_command(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer, 
         if isinstance(edit.discount, Discount):
             check_discount(unit.session, edit.discount)
 
-    if command.headcount is not None and not offer.depends_on_headcount(command.edits):
+    if command.sizes.keys() - {offer.measure}:
+        raise UserError(
+            N_("This scale goes by {measure}."), measure=offer.measure.pick(_("the headcount"), _("the turnover"))
+        )
+    if command.sizes and not offer.depends_on_headcount(command.edits):
         raise UserError(N_("Enter a headcount for one member at a time, whose rate has brackets."))
 
     if command.amount is not None:
@@ -163,7 +167,7 @@ def _change_enrolments(
 
     repricing = _start_repricing(unit, command.year, offer.enrolled_ids, on)
     choices = {party_id: edit.apply_to(offer.choices[party_id]) for party_id, edit in command.edits.items()}
-    if choices != offer.choices or command.headcount is not None:
+    if choices != offer.choices or command.sizes:
         check_can_enrol(unit.session, repricing.terms)
     elif command.amount is not None:
         # No price is needed, so this also serves a closed year and a rate that is no longer offered.
@@ -224,8 +228,8 @@ def _edit_enrollees(
         former_prices = {id_: price for id_, price in member.charged_activities.items() if id_ in choice.activity_ids}
         activities = repricing.prices.price_activities(choice.activity_ids) | former_prices
         changed = replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)
-        if command.headcount is not None and offer.headcount is not None:
-            changed = replace(changed, headcount=command.headcount)
+        if command.sizes and offer.headcount is not None:
+            changed = changed.resize(offer.measure, command.sizes[offer.measure])
             _record_headcount(unit, command, offer.headcount.counted_on)
         if changed.category_id != member.category_id:
             repricing.prices.plan_due([changed])  # raises if the rate has no price
@@ -288,14 +292,13 @@ def _deduct_missed_weeks(
 
 
 def _record_headcount(unit: WriteUnit, command: SaveEnrolment, called_on: date) -> None:
-    """Put the command's headcount, if it has one, on the member's record as that of a call's date."""
-    if command.headcount is None:
-        return
-    (party_id,) = command.party_ids
+    """Put the command's headcount or turnover, if it has one, on the member's record as that of a call's date."""
+    for measure, size in command.sizes.items():
+        (party_id,) = command.party_ids
 
-    # A call that precedes all headcounts used the first one, so that is the one to correct.
-    first_on = unit.session.scalar(select(func.min(Headcount.counted_on)).filter_by(party_id=party_id))
-    set_headcount(unit, party_id, command.headcount, max(called_on, first_on or called_on))
+        # A call that precedes all figures used the first one, so that is the one to correct.
+        first_on = unit.session.scalar(select(func.min(SIZE_MODELS[measure].counted_on)).filter_by(party_id=party_id))
+        set_size(unit, party_id, measure, size, max(called_on, first_on or called_on))
 
 
 def set_enrolment_amount(

@@ -58,6 +58,8 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
         campaign.prorata = terms.prorata
 
     repriced_ids = {id_ for id_ in prices.lines if _list_amounts(prices, id_) != _list_amounts(former, id_)}
+    if prices.measure is not former.measure:
+        repriced_ids |= prices.bracket_rate_ids
     activities = dict(prices.activities.items() - former.activities.items())
     has_new_rules = (prices.late_joining, prices.reductions) != (former.late_joining, former.reductions)
     regrouped_ids = prices.household_rate_ids ^ former.household_rate_ids

@@ -235,6 +235,7 @@ def get_or_create_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale
             name=name,
             effective_on=max(period.starts_on, source.effective_on),
             prorata=source.prorata,
+            measure=source.measure,
             taxation=source.taxation,
             late_percent=source.late_percent,
             late_from=source.late_from,

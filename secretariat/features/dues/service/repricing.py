@@ -123,9 +123,9 @@ class Repricing:
                 self._original[member.party_id] = member
 
         if self.prices.bracket_rate_ids:
-            headcounts = load_call_headcounts(session, self.terms, self._original.keys())
+            headcounts = load_call_headcounts(session, self.terms, self.prices.measure, self._original.keys())
             for party_id, member in self._original.items():
-                self._original[party_id] = replace(member, headcount=headcounts[party_id].count)
+                self._original[party_id] = member.resize(self.prices.measure, headcounts[party_id].count)
 
         self.members = dict(self._original)
         self._edited_ids: set[int] = set()
@@ -515,7 +515,8 @@ class Repricing:
             has_new_rate = not self._new_rate_ids.isdisjoint(party_ids)
             if charged and (charged.category_id != holder.category_id or (has_new_rate and not holder.has_left)):
                 charged = None
-            is_recounted = holder.headcount != self._original[holder.party_id].headcount
+            measure = self.prices.measure
+            is_recounted = holder.get_size(measure) != self._original[holder.party_id].get_size(measure)
             try:
                 line = self.prices.find_line(holder) if is_recounted or has_new_rate else None
                 group.price = self.prices.plan_due(members, line, charged)
@@ -643,6 +644,7 @@ class Repricing:
         due.full_amount = price.full_amount
         due.bracket = price.bracket
         due.headcount = price.headcount
+        due.turnover = price.turnover
         due.reduction_percent = price.reduction_percent
         replace_shares(self._unit, due.id, price.shares)
         self._unit.touch(due)

@@ -147,6 +147,7 @@ def _save_scale_record(unit: WriteUnit, command: SaveScale) -> Scale:
     scale.name = collapse_spaces(command.name)
     scale.effective_on = command.effective_on
     scale.prorata = command.prorata
+    scale.measure = command.measure
     scale.taxation = command.taxation
     scale.late_percent = command.late_percent
     scale.late_from = command.late_from

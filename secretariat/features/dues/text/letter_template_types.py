@@ -6,6 +6,7 @@ from secretariat.core.i18n import N_
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, OTHER_REMINDER, REMINDER
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_types import MergeField, MergeFieldOrigin, Placeholder, TemplateType
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 _YEAR = MergeField(label=N_("Year of the dues"))
 _CALLED = MergeField(label=N_("Amount requested"), is_personal=True)
@@ -16,7 +17,16 @@ _HEADCOUNT = MergeField(
     if_so=N_("the dues depend on the headcount"),
     if_not=N_("the dues do not depend on the headcount"),
 )
-_HEADCOUNT_FIELDS = {"year": _YEAR, "headcount": _HEADCOUNT}
+_TURNOVER = MergeField(
+    label=N_("Turnover declared"),
+    is_personal=True,
+    if_so=N_("the turnover is known"),
+    if_not=N_("the turnover is not known"),
+)
+_BY_TURNOVER = MergeField(
+    if_so=N_("the dues depend on the turnover"), if_not=N_("the dues do not depend on the turnover")
+)
+_SIZE_FIELDS = {SizeMeasure.HEADCOUNT.value: _HEADCOUNT, SizeMeasure.TURNOVER.value: _TURNOVER}
 _CREDIT = MergeField(
     label=N_("Amount paid in advance"),
     is_personal=True,
@@ -119,7 +129,7 @@ DUES_CALL = TemplateType(
             "period": _PERIOD,
             "rest": MergeField(label=N_("Left to pay"), is_personal=True),
             "deadline": MergeField(label=N_("When to pay"), is_personal=True, implied_by="due_on"),
-            "headcount": _HEADCOUNT,
+            **_SIZE_FIELDS,
             "reduction": MergeField(
                 label=N_("Reduction applied"),
                 is_personal=True,
@@ -202,7 +212,12 @@ HEADCOUNT_REQUEST = TemplateType(
     name="headcount_request",
     label=N_("Request for the headcount"),
     fields=add_common_fields(
-        _HEADCOUNT_FIELDS | {"counted_on": MergeField(label=N_("Day of the headcount"))},
+        {
+            "year": _YEAR,
+            **_SIZE_FIELDS,
+            "by_turnover": _BY_TURNOVER,
+            "counted_on": MergeField(label=N_("Day of the headcount")),
+        },
         MergeFieldOrigin.DUES,
     ),
     placeholders=(COUPON,),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import (
     format_day_month,
     format_short_money,
@@ -18,7 +18,8 @@ from secretariat.features.dues.text.enrolment_phrases import format_family_rule
 def format_rate_label(rate: SheetRate) -> str:
     """Return a rate's name, with its bracket or the mention that a household pays it once."""
     if not rate.line.is_flat:
-        return _("{rate}, {bracket} employees", rate=rate.name, bracket=format_bracket(rate.line.bracket))
+        message = rate.measure.pick(N_("{rate}, {bracket} employees"), N_("{rate}, turnover of {bracket}"))
+        return _(message, rate=rate.name, bracket=format_bracket(rate.line.bracket))
     return _("{rate} (per household)", rate=rate.name) if rate.is_per_household else rate.name
 
 

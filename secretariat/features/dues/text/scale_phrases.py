@@ -40,7 +40,8 @@ def format_unpriced_count(total: ExpectedTotal) -> str:
     if not total.unpriced_count:
         return ""
     return ngettext(
-        "{count} member is not counted: its rate or its headcount is missing.",
-        "{count} members are not counted: their rate or their headcount is missing.",
+        "{count} member is not counted: its rate or its {measure} is missing.",
+        "{count} members are not counted: their rate or their {measure} is missing.",
         total.unpriced_count,
+        measure=total.measure.noun,
     )

@@ -27,6 +27,7 @@ from secretariat.features.dues.ui.scale_category_card import (
 )
 from secretariat.features.dues.ui.scale_reductions_card import ReductionsCard
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -55,6 +56,7 @@ class ScaleAmountsEditor(QWidget):
         """Create the editor, placed ``after`` the given widget in the tab order."""
         super().__init__()
         self._after = after
+        self._measure = SizeMeasure.HEADCOUNT
         self._taxation: Taxation | None = None
         self._box = column(spacing=10)
         self._reductions_box = column()
@@ -87,6 +89,7 @@ class ScaleAmountsEditor(QWidget):
                 if bracket.amount.value() == MISSING_AMOUNT:
                     bracket.amount.set_value(None)
             card.set_taxation(self._taxation)
+            card.set_measure(self._measure)
             card.changed.connect(self._on_edited)
             self._box.addWidget(card)
             self.cards.append(card)
@@ -104,6 +107,11 @@ class ScaleAmountsEditor(QWidget):
         self._taxation = taxation
         for card in self.cards:
             card.set_taxation(taxation)
+
+    def set_measure(self, measure: SizeMeasure) -> None:
+        self._measure = measure
+        for card in self.cards:
+            card.set_measure(measure)
 
     def value(self) -> Amounts:
         """Return the (scale lines, reductions) currently entered."""

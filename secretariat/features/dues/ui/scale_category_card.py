@@ -20,6 +20,7 @@ from secretariat.features.dues.rules.scale_brackets import (
 from secretariat.features.dues.ui.shared.rates_editor import build_never_reduced_box
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.ui.shared.price_fields import PriceEdit
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -37,7 +38,6 @@ from secretariat.ui.widgets.value_edits import SelectOnFocusEdit
 LEAD_WIDTH = 296
 AMOUNT_WIDTH = 112
 MISSING_AMOUNT = Decimal(-1)  # stands for an empty field in a scale line, and fails validation
-_DEFAULT_BRACKET_SIZE = 10  # employees
 
 
 class BracketRow(QWidget):
@@ -49,10 +49,9 @@ class BracketRow(QWidget):
 
     def __init__(self, line: ScaleLineRow | None, currency: Currency, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.from_edit = _build_number_edit(_("From how many employees"), line.from_headcount if line else 0)
-        self.to_edit = _build_number_edit(_("To how many employees"), line.to_headcount if line else None)
+        self.from_edit = _build_number_edit(_("Lower bound"), line.from_headcount if line else 0)
+        self.to_edit = _build_number_edit(_("Upper bound"), line.to_headcount if line else None)
         self.to_edit.setPlaceholderText(_("and more"))
-        self.to_edit.setFixedWidth(86)
         self.amount = with_accessible_name(
             PriceEdit(line.amount if line else None, currency=currency), _("Amount of the dues"), width=AMOUNT_WIDTH
         )
@@ -63,19 +62,18 @@ class BracketRow(QWidget):
         self.message: QLabel = label("", "small", tone="bad", wrap=True)
         self.message.hide()
 
+        self._unit = label("", "small")
         self._bounds = wrap_layout(
             row(
                 label(pgettext("bracket", "from"), "small"),
                 self.from_edit,
                 label(pgettext("bracket", "to"), "small"),
                 self.to_edit,
-                label(_("employees:"), "small"),
+                self._unit,
                 None,
             )
         )
         self._flat_label = ElidedLabel(_("the same for all:"), "small")
-        for widget in (self._flat_label, self._bounds):
-            widget.setFixedWidth(LEAD_WIDTH)
 
         self.split = icon_button("plus", _("Add a bracket"))
         buttons = row(self.remove, self.split, spacing=0)
@@ -86,6 +84,14 @@ class BracketRow(QWidget):
         for edit in (self.from_edit, self.to_edit, self.amount):
             edit.textEdited.connect(lambda _text: self.edited.emit())
         self.amount.editingFinished.connect(self._on_amount_left)
+
+    def set_measure(self, measure: SizeMeasure, currency: Currency) -> None:
+        """Name the unit of the bounds, and make room for their digits."""
+        self._unit.setText(measure.pick(_("employees:"), _("{symbol} of turnover:", symbol=currency.symbol)))
+        self.from_edit.setFixedWidth(measure.pick(70, 116))
+        self.to_edit.setFixedWidth(measure.pick(86, 116))
+        for widget in (self._flat_label, self._bounds):
+            widget.setFixedWidth(measure.pick(LEAD_WIDTH, LEAD_WIDTH + 76))
 
     def _on_upper_bound_edited(self, text: str) -> None:
         if text:
@@ -175,6 +181,7 @@ class ScaleCategoryCard(CardPanel):
         self.category = category
         self._currency = currency
         self._taxation: Taxation | None = None
+        self._measure = SizeMeasure.HEADCOUNT
         self._is_brief = is_brief
         self.rows: list[BracketRow] = []
 
@@ -200,7 +207,7 @@ class ScaleCategoryCard(CardPanel):
         if self.rows:
             last = self.rows[-1]
             if not last.to_edit.text():
-                last.to_edit.setText(str(int(last.from_edit.text() or 0) + _DEFAULT_BRACKET_SIZE - 1))
+                last.to_edit.setText(str(int(last.from_edit.text() or 0) + self._measure.pick(10, 500_000) - 1))
             start = int(last.to_edit.text()) + 1
 
         bracket = BracketRow(None, self._currency)
@@ -220,7 +227,13 @@ class ScaleCategoryCard(CardPanel):
         for bracket in self.rows:
             bracket.amount.set_taxation(taxation)
 
+    def set_measure(self, measure: SizeMeasure) -> None:
+        self._measure = measure
+        for bracket in self.rows:
+            bracket.set_measure(measure, self._currency)
+
     def _append_row(self, bracket: BracketRow) -> None:
+        bracket.set_measure(self._measure, self._currency)
         bracket.amount.set_taxation(self._taxation)
         bracket.split.clicked.connect(self.add_row)
         bracket.set_read_only(self._is_read_only)
@@ -278,7 +291,6 @@ class ScaleCategoryCard(CardPanel):
 
 def _build_number_edit(name: str, value: int | None) -> SelectOnFocusEdit:
     edit = SelectOnFocusEdit("" if value is None else str(value))
-    edit.setValidator(QRegularExpressionValidator(QRegularExpression("[0-9]{0,7}"), edit))
-    edit.setFixedWidth(70)
+    edit.setValidator(QRegularExpressionValidator(QRegularExpression("[0-9]{0,12}"), edit))
     edit.setAccessibleName(name)
     return edit

@@ -28,6 +28,7 @@ from secretariat.features.dues.ui.scale_category_card import MISSING_AMOUNT, Sca
 from secretariat.features.dues.ui.scale_frame import ScaleFrame
 from secretariat.features.dues.ui.shared.family_discount_field import FamilyDiscountField
 from secretariat.features.ledger.ui.shared.price_fields import PriceTaxField
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -71,6 +72,9 @@ class ScaleView(QWidget):
         self.family_discount = FamilyDiscountField()
         self.family_link = button(_("Family discount") + "…", "link", on=self._reveal_family_discount, compact=True)
         self.strip = ResultStrip("info")
+        self.measure = ComboField(
+            [(SizeMeasure.HEADCOUNT, _("By headcount")), (SizeMeasure.TURNOVER, _("By turnover"))]
+        )
         self.taxes = PriceTaxField()
         self.amounts = ScaleAmountsEditor(self.taxes)
         self.taxes.govern(self.amounts.set_taxation)
@@ -89,6 +93,7 @@ class ScaleView(QWidget):
             "effective_on", _("In force from"), self.effective_on, 3, missing=_("Enter the date from which it applies.")
         )
         self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
+        self.form.add("measure", _("Brackets"), self.measure, 6)
         self.form.add("taxation", _("Tax"), self.taxes, 6)
         self.form.add("family_discount", _("Family discount"), self.family_discount, 6)
         self.form.fields["family_discount"].hide()
@@ -107,6 +112,7 @@ class ScaleView(QWidget):
         self.form.changed.connect(lambda _key: self._on_edited())
         self.form.submitted.connect(self.save)
         self.name.textChanged.connect(frame.set_draft_name)
+        self.measure.currentIndexChanged.connect(self._show_measure)
         self.amounts.changed.connect(self._on_edited)
         self.amounts.add_rate.clicked.connect(self.open_new_rate_dialog)
         self.amounts.activities_link.clicked.connect(self._edit_activities)
@@ -210,6 +216,7 @@ class ScaleView(QWidget):
         """Take the rules of the scale shown or copied. Its discount from a date can be chosen here, but not edited."""
         self._family_rule = scale.family_discount if scale else None
         self._taxation = scale.taxation if scale else None
+        self._measure = scale.measure if scale else SizeMeasure.HEADCOUNT
         self._late_percent = scale.late_percent if scale else None
         self._late_from = scale.late_from if scale else None
         self.prorata.set_options(list_prorata_options(scale))
@@ -274,7 +281,7 @@ class ScaleView(QWidget):
         self.family_discount.set_currency(get_currency(self._detail.currency))
         values = {"name": name, "effective_on": effective_on, "prorata": prorata, "family_discount": self._family_rule}
         self.taxes.set_currency(get_currency(self._detail.currency))
-        self.form.set_values(values | {"taxation": self._taxation})
+        self.form.set_values(values | {"taxation": self._taxation, "measure": self._measure})
         self.form.fields["family_discount"].setVisible(self._family_rule is not None)
         self.family_link.setVisible(self._context.member_kind.has_persons and not (self._family_rule or is_used))
 
@@ -283,6 +290,8 @@ class ScaleView(QWidget):
             edit.setReadOnly(is_used)
         self.prorata.setEnabled(not is_used)
         self.family_discount.setEnabled(not is_used)
+        self.measure.setEnabled(not is_used)
+        self.form.fields["measure"].setVisible(self._context.member_kind.has_organisations)
         self.taxes.setEnabled(not is_used)
         self.form.fields["taxation"].setVisible("invoices" in self._context.features or bool(self._taxation))
 
@@ -290,6 +299,9 @@ class ScaleView(QWidget):
         self._initial_amounts = self.amounts.value()
         self.frame.update_buttons(is_saved=self._current_scale is not None, is_used=is_used)
         self._request_total()
+
+    def _show_measure(self) -> None:
+        self.amounts.set_measure(self.measure.value())
 
     def _reveal_family_discount(self) -> None:
         self.form.fields["family_discount"].show()
@@ -315,6 +327,7 @@ class ScaleView(QWidget):
             draft = SimulateScale(
                 lines=tuple(line for line in lines if line.amount != MISSING_AMOUNT),
                 reductions=rules,
+                measure=self.measure.value(),
                 family_discount=self.family_discount.value(),
                 effective_on=self.effective_on.value() or self._context.today(),
             )

@@ -73,6 +73,8 @@ class SeasonCard(CardPanel):
         self.remind.setVisible(not is_unsent and any(member.can_be_reminded for member in season.rows))
 
         self.ask_headcounts.setVisible(any(member.due and member.due.bracket for member in season.rows))
+        is_by_turnover = any(member.due and member.due.turnover is not None for member in season.rows)
+        self.ask_headcounts.setText(_("Ask for the turnovers") if is_by_turnover else _("Ask for the headcounts"))
         self._show_figures(season)
 
     def set_compact(self, is_compact: bool) -> None:

@@ -165,6 +165,9 @@ def _build_call_columns(*, has_invoices: bool) -> list[TableColumn]:
     def get_headcount(member: SeasonMemberRow) -> int | None:
         return None if member.due is None else member.due.headcount
 
+    def get_size(member: SeasonMemberRow) -> int | None:
+        return None if member.due is None else member.due.turnover or member.due.headcount
+
     def get_due_date(member: SeasonMemberRow) -> date | None:
         return None if member.due is None else member.due.due_on
 
@@ -177,7 +180,7 @@ def _build_call_columns(*, has_invoices: bool) -> list[TableColumn]:
     columns = [
         replace(number, is_hidden=True),
         replace(reference, min_width=56, max_width=128, stretch=1),
-        replace(bracket, sort=get_headcount, min_width=66, max_width=92, stretch=1),
+        replace(bracket, sort=get_size, min_width=66, max_width=92, stretch=1),
         replace(headcount, value=get_headcount, align="right", is_hidden=True),
         replace(due_on, value=get_due_date, is_hidden=True),
     ]

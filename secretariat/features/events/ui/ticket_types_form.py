@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core.errors import ValidationError
@@ -81,7 +82,7 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
         title=_("Ticket types and options"),
         verb=_("Save"),
         make=build_command,
-        size=compute_dialog_size(form, 3),
+        size=compute_dialog_size(form, 3) + QSize(130 if detail.taxation else 0, 0),
         subtitle=_("Add prices other than those for members and guests. Unpaid places follow a change of price."),
         send=page.context.opened.tickets.set_ticket_types,
         draft_name=f"offers:{detail.row.id}",

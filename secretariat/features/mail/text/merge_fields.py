@@ -19,6 +19,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.field_definitions import REGISTRY_ID, TEMPLATE_FACTS, list_fields_tagged
 from secretariat.features.members.rules.members import Gender, PartyKind, format_civility_salutation, infer_gender
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 # The French endings of an adjective, as in « convoqué(e) ».
 _FEMININE = "e"
@@ -35,7 +36,13 @@ _ORGANISATION_FACTS = {
     *(column.key for column in (Party.legal_form, Party.ape)),
 }
 ORGANISATION_FIELDS = frozenset(
-    {*(f"member_{name}" for name in _ORGANISATION_FACTS), "headcount", "counted_on", "tenders"}
+    {
+        *(f"member_{name}" for name in _ORGANISATION_FACTS),
+        *(measure.value for measure in SizeMeasure),
+        "by_turnover",
+        "counted_on",
+        "tenders",
+    }
 )
 """Merge fields that an association of persons is not offered."""
 

@@ -34,6 +34,7 @@ from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.rows import ExistingMember
 from secretariat.features.members.rules.extra_fields import ExtraField
 from secretariat.features.members.rules.members import ENDED, State
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 
 class ListSeason(Struct, frozen=True, kw_only=True):
@@ -88,8 +89,9 @@ class MemberChanges:
         # Today's date would make the headcount of an outdated line the current one.
         for index, party_id in self._lines.party_ids.items():
             values = self._drafts[index].values
-            if party_id in outdated_ids and "headcount" in values:
-                values["headcount_on"] = values.get("headcount_on") or season.starts_on
+            for measure in SizeMeasure:
+                if party_id in outdated_ids and measure in values:
+                    values[measure.date_key] = values.get(measure.date_key) or season.starts_on
         self._admit_waiting_newcomers()
 
     def _admit_waiting_newcomers(self) -> None:

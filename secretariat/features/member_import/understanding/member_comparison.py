@@ -51,6 +51,7 @@ from secretariat.features.members.rules.members import (
     was_member_before,
 )
 from secretariat.features.members.rules.name_parsing import FullName
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 _ADDRESS_KEYS = tuple(key for key in BY_KEY if BY_KEY[key].group is ADDRESS)
 _STREET_COMPLEMENT_KEYS = ("building", "locality")
@@ -126,7 +127,8 @@ def compare_with_member(
         )
 
     _compare_appended_fields(change, values)
-    _compare_headcount(change, values, recounted_on or today)
+    for measure in SizeMeasure:
+        _compare_size(change, measure, values, recounted_on or today)
     if not draft.is_state_inferred:
         _compare_state(change, values, today)
     elif stored["state"] not in (None, values["state"], *ENDED) and not values.get("left_on"):
@@ -315,31 +317,32 @@ def _compare_domains(change: MemberImportUpdate, imported: Sequence[str]) -> Non
         change.set_value("domains", tags, tags + added)
 
 
-def _compare_headcount(change: MemberImportUpdate, values: dict[str, Any], default_on: date) -> None:
-    count = values.get("headcount")
+def _compare_size(change: MemberImportUpdate, measure: SizeMeasure, values: dict[str, Any], default_on: date) -> None:
+    key = measure.value
+    count = values.get(key)
     if count is None:
         return
 
-    on = values.get("headcount_on")
-    before = change.member.headcounts.get(on) if on else change.member.values.get("headcount")
+    counted = change.member.sizes.get(measure, {})
+    on = values.get(measure.date_key)
+    before = counted.get(on) if on else change.member.values.get(key)
     if before == count:
         return
 
     # Kept under the column's name, these edits escape the rule of other fields: a typed count does not hold for ever.
-    manual_edits = change.get_manual_edits(change.member.party_id, "count")
+    manual_edits = change.get_manual_edits(change.member.party_id, f"{key}.count")
     if manual_edits is not None:
         # For a count without a date, the member's earlier counts are replaced values too.
-        counted = change.member.headcounts
         older = [] if on else [counted[day] for day in sorted(counted)[:-1]]
         replaced = [*older, *manual_edits.replaced]
         manual_edits = ManualEdits(replaced, manual_edits.typed) if replaced else None
-    if change.hold_for_manual_edit(manual_edits, "headcount", BY_KEY["headcount"].label, before, count):
+    if change.hold_for_manual_edit(manual_edits, key, BY_KEY[key].label, before, count):
         return
 
-    change.set_value("headcount", before, count)
-    if on and "headcount" in change.values:
-        change.set_value("headcount_on", None, on)
-    change.values["headcount_on"] = on or max([default_on, *change.member.headcounts])
+    change.set_value(key, before, count)
+    if on and key in change.values:
+        change.set_value(measure.date_key, None, on)
+    change.values[measure.date_key] = on or max([default_on, *counted])
 
 
 def _compare_state(change: MemberImportUpdate, values: dict[str, Any], today: date) -> None:

@@ -33,6 +33,7 @@ from secretariat.features.members.fields.cell_parsers import (
     CellParser,
     parse_column,
     parse_email_cell,
+    parse_turnover,
 )
 from secretariat.features.members.fields.importable_fields import (
     ADDRESS,
@@ -51,6 +52,7 @@ from secretariat.features.members.fields.state_parsing import (
 )
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.members import PartyKind, State
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.formats.cell_readers import read_date
 from secretariat.formats.list_limits import check_name_lengths
 from secretariat.formats.table_reader import ParsedTable, Row
@@ -148,8 +150,11 @@ class MemberRowParser:
 
         is_of_firms = "name" in keys and "function" in keys and not _OWN_RECORD_KEYS.isdisjoint(keys)
         self._firm_column = mapping.keys.index("name") if is_of_firms else None
-        year = find_header_year(table.headers[mapping.keys.index("headcount")]) if "headcount" in keys else 0
-        self._counted_on = date(year, 12, 31) if 0 < year < today.year else None  # « Effectif 2019 »
+        self._size_dates: dict[SizeMeasure, date] = {}
+        for measure in SizeMeasure:
+            year = find_header_year(table.headers[mapping.keys.index(measure)]) if measure in keys else 0
+            if 0 < year < today.year:  # « Effectif 2019 »
+                self._size_dates[measure] = date(year, 12, 31)
         if "born_on" in keys and "name" in keys and "first_name" in mapping.keys[: mapping.keys.index("name")]:
             self.column_warnings.append(
                 _(
@@ -211,8 +216,9 @@ class MemberRowParser:
             draft.convert_contact_to_member()
             draft.add_warning(_("No organisation is given. This person is an individual member."))
 
-        if self._counted_on and "headcount" in draft.values:
-            draft.values.setdefault("headcount_on", self._counted_on)
+        for measure, counted_on in self._size_dates.items():
+            if measure in draft.values:
+                draft.values.setdefault(measure.date_key, counted_on)
         for index in self._status_columns:
             self._apply_status_cell(draft, index, cells[index])
         self._sections.classify(draft, cells)
@@ -459,6 +465,8 @@ class MemberRowParser:
                     _("In the column “{column}”, the month comes before the day.", column=title)
                 )
             return partial(_read_member_date, today=self._today, tense=tense, is_month_first=is_month_first)
+        if field.key == SizeMeasure.TURNOVER:
+            return partial(parse_turnover, header=self._table.headers[index])
         return collapse_spaces if field.key == "departement" and self._is_caledonian else field.read
 
 

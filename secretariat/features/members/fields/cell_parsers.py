@@ -5,15 +5,17 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from decimal import Decimal
 from typing import Any
 
 from secretariat.core.email_validation import check_email
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import are_ibans, are_sirets, check_iban, check_siret
+from secretariat.core.money import EUR, parse_amount
 from secretariat.core.postcode_lookup import departement_name, list_departements
 from secretariat.core.text_normalization import collapse_spaces, normalize
-from secretariat.features.members.commands import LARGEST_HEADCOUNT
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.formats.cell_readers import InvalidCountError, read_count
 
 SIRET_LENGTH = 14
@@ -44,6 +46,14 @@ CellParser = Callable[[str], Any]
 
 class InvalidMemberCellError(UserError):
     """Raised when a cell does not hold the kind of value that its column should."""
+
+
+_TURNOVER_UNIT = re.compile(
+    r"(?i)(?<![^\W\d])(?:(?P<thousands>k|milliers?)|(?P<millions>m|millions?)|(?P<billions>mds?|milliards?))"
+    r"(?:eur(?:os?)?|f|xpf)?(?![^\W\d])"
+)
+_CURRENCY_WORDS = re.compile(r"(?i)€|\b(?:HT|(?:d.)?eur(?:os?)?|F|F?CFP|XPF)\b")
+_TURNOVER_FACTORS: dict[str | None, int] = {"thousands": 10**3, "millions": 10**6, "billions": 10**9}
 
 
 def parse_column(
@@ -111,9 +121,41 @@ def parse_headcount(cell: str) -> int | None:
     """
     with suppress(InvalidCountError):
         count = read_count(cell)
-        if count is None or count <= LARGEST_HEADCOUNT:
+        if count is None or count <= SizeMeasure.HEADCOUNT.largest:
             return count
     raise InvalidMemberCellError(N_("“{text}” is not a headcount. Enter a whole number."), text=cell)
+
+
+def parse_turnover(cell: str, header: str = "") -> int | None:
+    """Parse a sum such as « 1 250 000 € » or « 1,2 M€ », without its cents.
+
+    A ``header`` such as « CA (k€) » gives the unit of a bare number. Raises ``InvalidMemberCellError`` for text, a
+    range, or a negative or huge sum.
+    """
+    if not cell.strip():
+        return None
+
+    unit = _TURNOVER_UNIT.search(cell)
+    if unit is None and not _CURRENCY_WORDS.search(cell):
+        unit = _TURNOVER_UNIT.search(header)
+    number = "".join(_CURRENCY_WORDS.sub("", _TURNOVER_UNIT.sub("", cell)).split())
+    with suppress(UserError):
+        # With a unit, three digits after a comma or a point are decimals.
+        if unit and re.fullmatch(r"[0-9]+[.,][0-9]+", number):
+            turnover = Decimal(number.replace(",", "."))
+        else:
+            turnover = parse_amount(number, EUR)
+        turnover *= _TURNOVER_FACTORS[unit.lastgroup] if unit else 1
+        if 0 <= turnover <= SizeMeasure.TURNOVER.largest:
+            return int(turnover)
+    raise InvalidMemberCellError(N_("“{text}” is not a turnover. Enter a sum, for example 850 000."), text=cell)
+
+
+def is_turnover(cell: str) -> bool:
+    try:
+        return parse_turnover(cell) is not None
+    except InvalidMemberCellError:
+        return False
 
 
 def parse_email_cell(cell: str) -> str:

@@ -13,10 +13,10 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import (
+    SIZE_MODELS,
     Category,
     College,
     CompetenceDomain,
-    Headcount,
     Membership,
     Party,
     PartyAddress,
@@ -41,7 +41,7 @@ def load_existing_members(session: Session, party_ids: Collection[int] | None, o
         return {}
 
     _attach_parent_names(session, members)
-    _attach_headcounts(session, members)
+    _attach_sizes(session, members)
     _attach_domains(session, members)
     _attach_addresses(session, members)
     _attach_contacts(session, members, on)
@@ -56,17 +56,14 @@ def _attach_parent_names(session: Session, members: dict[int, ExistingMember]) -
             member.values["parent"] = names.get(member.parent_id, "")
 
 
-def _attach_headcounts(session: Session, members: dict[int, ExistingMember]) -> None:
-    query = select(Headcount.party_id, Headcount.counted_on, Headcount.count)
-    for row in _execute_for_ids(session, query, Headcount.party_id, list(members)):
-        if row.party_id in members:
-            members[row.party_id].headcounts[row.counted_on] = row.count
-
-    for member in members.values():
-        if member.headcounts:
-            latest = max(member.headcounts)
-            member.values["headcount"] = member.headcounts[latest]
-            member.values["headcount_on"] = latest
+def _attach_sizes(session: Session, members: dict[int, ExistingMember]) -> None:
+    for measure, model in SIZE_MODELS.items():
+        query = select(model.party_id, model.counted_on, model.count).order_by(model.counted_on)
+        for party_id, counted_on, count in _execute_for_ids(session, query, model.party_id, list(members)):
+            if member := members.get(party_id):
+                member.sizes.setdefault(measure, {})[counted_on] = count
+                member.values[measure.value] = count
+                member.values[measure.date_key] = counted_on
 
 
 def _attach_domains(session: Session, members: dict[int, ExistingMember]) -> None:

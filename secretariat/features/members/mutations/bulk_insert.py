@@ -14,12 +14,12 @@ from secretariat.core.text_normalization import build_firm_key, normalize, sort_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import NewMemberData
 from secretariat.features.members.models import (
+    SIZE_MODELS,
     Activity,
     Category,
     Consent,
     Contact,
     ContactRole,
-    Headcount,
     MemberActivity,
     MemberDiscount,
     Membership,
@@ -162,7 +162,7 @@ def _insert_member_details(
 ) -> None:
     """Insert the memberships of parties, and all else that belongs to them."""
     _insert_child_rows(unit, PartyAddress, member_ids, columns["addresses"])
-    _insert_headcounts(unit, member_ids, columns, today)
+    _insert_sizes(unit, member_ids, columns, today)
     if any(columns["domains"]):
         _insert_domains(unit, member_ids, columns["domains"])
 
@@ -250,13 +250,14 @@ def _insert_discounts(unit: WriteUnit, member_ids: Sequence[int], discounts: Seq
         unit.insert_rows(MemberDiscount, [build_discount_values(id_, discount) for id_, discount in pairs if discount])
 
 
-def _insert_headcounts(unit: WriteUnit, member_ids: Sequence[int], columns: Columns, today: date) -> None:
-    counted = [count is not None for count in columns["headcount"]]
-    if party_ids := list(compress(member_ids, counted)):
-        counts = list(compress(columns["headcount"], counted))
-        days = [on or today for on in compress(columns["headcount_on"], counted)]
-        ids = unit.allocate_ids(Headcount, len(party_ids))
-        unit.insert_by_column(Headcount, {"id": ids, "party_id": party_ids, "counted_on": days, "count": counts})
+def _insert_sizes(unit: WriteUnit, member_ids: Sequence[int], columns: Columns, today: date) -> None:
+    for measure, model in SIZE_MODELS.items():
+        counted = [count is not None for count in columns[measure.value]]
+        if party_ids := list(compress(member_ids, counted)):
+            counts = list(compress(columns[measure.value], counted))
+            days = [on or today for on in compress(columns[measure.date_key], counted)]
+            ids = unit.allocate_ids(model, len(party_ids))
+            unit.insert_by_column(model, {"id": ids, "party_id": party_ids, "counted_on": days, "count": counts})
 
 
 def _insert_memberships(unit: WriteUnit, member_ids: list[int], columns: Columns, today: date) -> None:

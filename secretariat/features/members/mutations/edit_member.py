@@ -15,8 +15,8 @@ from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import EditMember, NewAddress
 from secretariat.features.members.models import (
+    SIZE_MODELS,
     Contact,
-    Headcount,
     Membership,
     Party,
     PartyAddress,
@@ -41,6 +41,7 @@ from secretariat.features.members.rules.members import (
     find_departement_or_province,
 )
 from secretariat.features.members.rules.name_parsing import split_full_name
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 
 def toggle_party_kind(unit: WriteUnit, party: Party) -> None:
@@ -156,10 +157,11 @@ def set_addresses(unit: WriteUnit, party_id: int, addresses: Sequence[NewAddress
             unit.add(PartyAddress(party_id=party_id, **values))
 
 
-def set_headcount(unit: WriteUnit, party_id: int, count: int, counted_on: date) -> None:
-    """Record a party's headcount on a date, replacing any count for the same date."""
-    row = unit.session.query(Headcount).filter_by(party_id=party_id, counted_on=counted_on).first()
+def set_size(unit: WriteUnit, party_id: int, measure: SizeMeasure, count: int, counted_on: date) -> None:
+    """Record a party's headcount or turnover on a date, replacing any figure for the same date."""
+    model = SIZE_MODELS[measure]
+    row = unit.session.query(model).filter_by(party_id=party_id, counted_on=counted_on).first()
     if row is None:
-        unit.add(Headcount(party_id=party_id, counted_on=counted_on, count=count))
+        unit.add(model(party_id=party_id, counted_on=counted_on, count=count))
     else:
         row.count = count

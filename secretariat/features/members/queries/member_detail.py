@@ -19,12 +19,14 @@ from secretariat.features.members.models import (
     College,
     CompetenceDomain,
     Consent,
+    DatedSize,
     Headcount,
     Membership,
     MembershipState,
     Party,
     PartyAddress,
     PartyDomain,
+    Turnover,
 )
 from secretariat.features.members.queries.contacts import load_contacts
 from secretariat.features.members.queries.dues_options import (
@@ -75,6 +77,7 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
         represents=load_contacts(session, on, person_ids=[party_id]),
         addresses=_load_child_rows(session, PartyAddress, AddressRow, party_id, PartyAddress.kind),
         headcounts=_load_child_rows(session, Headcount, MemberHeadcountRow, party_id, Headcount.counted_on.desc()),
+        turnovers=_load_child_rows(session, Turnover, MemberHeadcountRow, party_id, Turnover.counted_on.desc()),
         domains=tuple(session.scalars(domain_names)),
         former_names=load_former_names(session, party_id).get(party_id, ()),
         consents=_load_child_rows(session, Consent, ConsentRow, party_id, Consent.given_on.desc()),
@@ -114,7 +117,7 @@ def load_memberships(session: Session, party_id: int) -> tuple[MembershipRow, ..
 
 def _load_child_rows(
     session: Session,
-    model: type[PartyAddress | Headcount | Consent],
+    model: type[PartyAddress | DatedSize | Consent],
     row_class: type[_ChildRow],
     party_id: int,
     order: SQLColumnExpression[Any],

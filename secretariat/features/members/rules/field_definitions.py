@@ -146,6 +146,8 @@ class OrganisationField(enum.StrEnum):
     SHORT_NAME = enum.auto()
     SIREN = enum.auto()
     SIRET = enum.auto()
+    TURNOVER = enum.auto()
     TURNOVER_BRACKET = enum.auto()
+    TURNOVER_ON = enum.auto()
     VAT_NUMBER = enum.auto()
     WEBSITE = enum.auto()

@@ -35,7 +35,7 @@ from secretariat.features.members.mutations.bulk_insert import (
 from secretariat.features.members.mutations.edit_member import (
     edit_party,
     load_latest_membership,
-    set_headcount,
+    set_size,
     toggle_party_kind,
 )
 from secretariat.features.members.mutations.family_ties import link_relatives
@@ -188,8 +188,8 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
         with self._store.write(N_("{count} members added"), count=len(members)) as unit:
             return insert_members(unit, members, self._today(unit))
 
-    def edit_member(self, command: EditMember, headcount: SetHeadcount | None = None, tasks: Tasks = ()) -> None:
-        """Change the given fields of a member, and optionally its headcount, in one step.
+    def edit_member(self, command: EditMember, sizes: Sequence[SetHeadcount] = (), tasks: Tasks = ()) -> None:
+        """Change the given fields of a member, and optionally its headcount and turnover, in one step.
 
         Raises ``NumberTakenError``, or ``UserError`` if the record changed meanwhile.
         """
@@ -201,8 +201,8 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
             if party.kind is PartyKind.PERSON:
                 move_household(unit, party, old_home, self._today(unit))
 
-            if headcount is not None:
-                set_headcount(unit, party.id, headcount.count, headcount.counted_on)
+            for size in sizes:
+                set_size(unit, party.id, size.measure, size.count, size.counted_on)
             _add_tasks(unit, party.id, tasks)
             unit.label(N_("Member {name} changed"), name=party.name)
 
@@ -220,11 +220,12 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
                 unit.label(N_("“{name}” is now an organisation"), name=party.name)
 
     def set_headcount(self, command: SetHeadcount) -> None:
-        """Record an organisation's number of jobs on a date."""
+        """Record an organisation's headcount or turnover on a date."""
         with self._store.write(N_("Headcount of {name} recorded"), name="") as unit:
             party = unit.get(Party, command.party_id)
-            unit.label(N_("Headcount of {name} recorded"), name=party.name)
-            set_headcount(unit, party.id, command.count, command.counted_on)
+            message = command.measure.pick(N_("Headcount of {name} recorded"), N_("Turnover of {name} recorded"))
+            unit.label(message, name=party.name)
+            set_size(unit, party.id, command.measure, command.count, command.counted_on)
 
     def change_state(self, *commands: ChangeState) -> None:
         """Move the current memberships of one or several parties to another state, in one step.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cache
 from typing import Any
@@ -21,9 +21,9 @@ from secretariat.features.association.queries import load_currency, load_member_
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import (
+    SIZE_MODELS,
     Activity,
     CompetenceDomain,
-    Headcount,
     MemberActivity,
     MemberDiscount,
     Membership,
@@ -61,10 +61,12 @@ class MemberChangeFormatter:
         self._domains = {row.id: row.name for row in session.execute(domains)}
         addresses = select(PartyAddress.id, PartyAddress.kind).where(PartyAddress.party_id == party_id)
         self._addresses: dict[int, AddressKind] = {row.id: row.kind for row in session.execute(addresses)}
-        counted = select(Headcount).where(Headcount.party_id == party_id).order_by(Headcount.counted_on.desc())
-        self._headcounts = session.scalars(counted).all()
+        self._sizes: dict[type, Sequence[Any]] = {
+            model: session.scalars(select(model).filter_by(party_id=party_id).order_by(model.counted_on.desc())).all()
+            for model in SIZE_MODELS.values()
+        }
         self._child_ids: dict[type, Container[int]] = {
-            Headcount: {headcount.id for headcount in self._headcounts},
+            **{model: {size.id for size in sizes} for model, sizes in self._sizes.items()},
             PartyAddress: self._addresses,
         }
 
@@ -90,7 +92,7 @@ class MemberChangeFormatter:
     def describe_child_row(
         self, kind: type[Record], row_id: int, old: Mapping[str, Any], new: Mapping[str, Any]
     ) -> Iterator[str]:
-        """Yield the text for a change to one of the party's addresses, domains, activities, discounts or headcounts."""
+        """Yield the text for a change to one of the party's addresses, domains, activities, discounts or sizes."""
         values = new or old
         if not self._belongs_to_party(kind, row_id, values):
             return
@@ -103,10 +105,10 @@ class MemberChangeFormatter:
         elif kind is MemberDiscount:
             title = _("Discount added") if new else _("Discount removed")
             yield _("{name}: {value}", name=title, value=self._format_discount(values))
-        elif kind is Headcount:
-            former_count = old.get("count") if old else self._find_former_headcount(row_id, new["counted_on"])
+        elif kind in self._sizes:
+            former_count = old.get("count") if old else self._find_former_size(kind, row_id, new["counted_on"])
             before = _format_value("count", former_count)
-            yield _format_change(BY_KEY["headcount"].label, before, _format_value("count", new.get("count")))
+            yield _format_change(BY_KEY[kind.__tablename__].label, before, _format_value("count", new.get("count")))
         else:
             title = _ADDRESS_TITLES[AddressKind(values.get("kind") or self._addresses[row_id])]
             yield _format_change(_(title), _format_address(old), _format_address(new))
@@ -124,11 +126,11 @@ class MemberChangeFormatter:
         name: str = self._domains.get(values["domain_id"], NOTHING)
         return name
 
-    def _find_former_headcount(self, row_id: int, counted_on: str) -> int | None:
+    def _find_former_size(self, kind: type[Record], row_id: int, counted_on: str) -> int | None:
         """Return the count that a new row follows, among those entered before it; each date has its own row."""
-        for headcount in self._headcounts:
-            if headcount.id < row_id and headcount.counted_on < date.fromisoformat(counted_on):
-                return headcount.count
+        for size in self._sizes[kind]:
+            if size.id < row_id and size.counted_on < date.fromisoformat(counted_on):
+                return size.count
         return None
 
     def _format_discount(self, values: Mapping[str, Any]) -> str:

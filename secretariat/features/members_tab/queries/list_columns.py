@@ -10,16 +10,17 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.members.models import (
+    SIZE_MODELS,
     Contact,
     ContactRole,
     Guardianship,
-    Headcount,
     HouseholdMember,
     Party,
 )
 from secretariat.features.members.rules.age import is_adult
 from secretariat.features.members.rules.family_mail import format_guardian_name
 from secretariat.features.members.rules.members import ContactRoleKind
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 FETCH_SIZE = 1_000
 
@@ -58,9 +59,9 @@ def load_guardians(session: Session, on: date) -> dict[int, ListedGuardian]:
     }
 
 
-def load_latest_headcounts(session: Session, on: date) -> dict[int, int]:
-    """Return the latest headcount on or before a date, by party id."""
-    table = Headcount.__table__.c
+def load_latest_headcounts(session: Session, on: date, measure: SizeMeasure = SizeMeasure.HEADCOUNT) -> dict[int, int]:
+    """Return the latest headcount, or figure of another measure, on or before a date, by party id."""
+    table = SIZE_MODELS[measure].__table__.c
     query = (
         select(table.party_id, table["count"]).where(table.counted_on <= on).order_by(table.party_id, table.counted_on)
     )

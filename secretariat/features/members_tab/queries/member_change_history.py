@@ -26,6 +26,7 @@ from secretariat.features.members.models import (
     PartyAddress,
     PartyDomain,
     PartyMerge,
+    Turnover,
 )
 from secretariat.features.members.rules.members import State
 from secretariat.features.members_tab.queries.change_formatter import MemberChangeFormatter
@@ -35,7 +36,8 @@ _MAX_ENTRIES = 200
 _MERGE_TABLE = PartyMerge.__tablename__
 _INSERT_OPERATIONS = ("insert", "block")
 _CHILD_MODELS = {
-    kind.__tablename__: kind for kind in (PartyAddress, PartyDomain, Headcount, MemberActivity, MemberDiscount)
+    kind.__tablename__: kind
+    for kind in (PartyAddress, PartyDomain, Headcount, Turnover, MemberActivity, MemberDiscount)
 }
 
 
@@ -92,6 +94,7 @@ def _load_recent_entry_ids(session: Session, party_id: int) -> list[int]:
     owner_columns = (
         (Membership, Membership.party_id),
         (Headcount, Headcount.party_id),
+        (Turnover, Turnover.party_id),
         (PartyAddress, PartyAddress.party_id),
         (PartyDomain, PartyDomain.party_id),
         (Consent, Consent.party_id),

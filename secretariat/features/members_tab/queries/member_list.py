@@ -45,6 +45,7 @@ from secretariat.features.members.queries.search_details import (
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
 from secretariat.features.members.rules.members import ENDED, PartyKind, Purpose, State
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, compute_member_status
 from secretariat.features.members_tab.queries.list_columns import (
@@ -155,6 +156,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
     categories = load_rate_names(session)
     colleges = dict(session.execute(select(College.id, College.name)).all())
     headcounts = load_latest_headcounts(session, on)
+    turnovers = load_latest_headcounts(session, on, SizeMeasure.TURNOVER)
     representative_names = load_representative_names(session, on)
     search_texts, extras = load_extra_search_data(session, on)
     mailboxes = MemberEmailResolver(session, on)
@@ -280,6 +282,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 postcode=intern(postcode),
                 departement=intern(departement),
                 headcount=headcount,
+                turnover=turnovers.get(id_),
                 state=state,
                 dues_status=dues.standing,
                 status=member_status,

@@ -23,6 +23,7 @@ from secretariat.features.members.rules.field_definitions import (
     list_fields_tagged,
 )
 from secretariat.features.members.rules.members import PartyKind, State, find_departement_or_province
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.editor_data import MemberEditorData, format_dues_hint
 from secretariat.features.members_tab.ui.editor_form import MemberForm
@@ -192,17 +193,18 @@ class MemberEditor(FormPanel):
             _show_hint(field, self._compute_departement_hint(prefix))
 
     def _set_up_dues_hint(self) -> None:
-        self.member_form.set_check("headcount", lambda _value: self._compute_dues_hint())
+        self.member_form.set_check(self.data.measure.value, lambda _value: self._compute_dues_hint())
         if self.member_form.enrolment is not None:
             self.member_form.enrolment.rate.activated.connect(lambda _index: self._update_dues_hint())
 
     def _compute_dues_hint(self) -> tuple[str, str] | None:
         category_id = self.form.value("category_id") if self.data.is_new else self.data.category_id
-        hint = format_dues_hint(self.data, category_id, self.form.value("headcount"), self.form.value("headcount_on"))
+        measure = self.data.measure
+        hint = format_dues_hint(self.data, category_id, self.form.value(measure), self.form.value(measure.date_key))
         return ("ok", hint) if hint else None
 
     def _update_dues_hint(self) -> None:
-        field = self.form.fields.get("headcount")
+        field = self.form.fields.get(self.data.measure)
         if field is not None and field.state != "error":
             _show_hint(field, self._compute_dues_hint())
 
@@ -211,18 +213,18 @@ class MemberEditor(FormPanel):
             self._update_titles()
         if key in ("notes", self._name_key, "first_name"):
             self.note_tasks.refresh()
-        if key == "headcount":
-            self._update_headcount_date()
-        if key in ("headcount", "headcount_on"):
+        if key in tuple(SizeMeasure):
+            self._update_size_date(SizeMeasure(key))
+        if key in (self.data.measure, self.data.measure.date_key):
             self._update_dues_hint()
         if key in (self._name_key, "first_name", *list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)):
             self._duplicate_timer.start()
 
-    def _update_headcount_date(self) -> None:
-        """Propose a date for an edited headcount, unless the user has typed one."""
-        date_edit = self.form.fields["headcount_on"].control
+    def _update_size_date(self, measure: SizeMeasure) -> None:
+        """Propose a date for an edited headcount or turnover, unless the user has typed one."""
+        date_edit = self.form.fields[measure.date_key].control
         detail = self.data.detail
-        stored = detail.latest_headcount if detail is not None else None
+        stored = detail.get_latest_size(measure) if detail is not None else None
         stored_on = stored.counted_on if stored is not None else None
         if isinstance(date_edit, DateEdit) and detail is not None and date_edit.value() == stored_on:
             setting = self.data.setting

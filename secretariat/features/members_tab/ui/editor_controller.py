@@ -258,20 +258,20 @@ class MemberEditorController(QObject):
     # Saving
 
     def _save(self, command: AddMember | EditMember) -> None:
-        from secretariat.features.members_tab.ui.form_value_conversion import build_headcount_command
+        from secretariat.features.members_tab.ui.form_value_conversion import build_size_commands
 
         editor = self.editor
         app = self.page.app
         if editor is None:
             return
 
-        headcount = build_headcount_command(editor.data, editor.form.values())
+        sizes = build_size_commands(editor.data, editor.form.values())
         tasks = [(task.text, task.due_on) for task in editor.note_tasks.tasks()]
 
         def work(command: AddMember | EditMember) -> int:
             if isinstance(command, AddMember):
                 return app.members.add_member(command, tasks)
-            app.members.edit_member(command, headcount, tasks)
+            app.members.edit_member(command, sizes, tasks)
             return command.party_id
 
         submit_form_command(

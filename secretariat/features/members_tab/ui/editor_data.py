@@ -8,7 +8,7 @@ from datetime import date
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money, format_number, format_short_date
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, SeasonOffer
 from secretariat.features.dues.rows.scales import ScaleRow
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
@@ -18,6 +18,7 @@ from secretariat.features.members.rows import (
 )
 from secretariat.features.members.rules.company_groups import GroupNameIndex
 from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members_tab.ui.page_data import MemberPageSettings, load_member_page_settings
 
 
@@ -44,6 +45,13 @@ class MemberEditorData:
     @property
     def is_new(self) -> bool:
         return self.detail is None
+
+    @property
+    def measure(self) -> SizeMeasure:
+        """Return the measure that the member's dues go by."""
+        if self.called_season is not None:
+            return self.called_season.measure
+        return self.scale.measure if self.scale else SizeMeasure.HEADCOUNT
 
     @property
     def draft_name(self) -> str:
@@ -88,18 +96,19 @@ def load_member_editor_data(
 def format_dues_hint(
     data: MemberEditorData, category_id: int | None, headcount: int | None, counted_on: date | None = None
 ) -> str:
-    """Format the dues for a category and a headcount, or return "" if the scale gives no amount.
+    """Format the dues for a category and a size, or return "" if the scale gives no amount.
 
     Example: « Tranche 26 à 50 : 900,00 € ». A due that exists may keep its amount, so its hint only says whether
-    a headcount of that date (by default today) counts for it.
+    a figure of that date (by default today) counts for it.
     """
     season = data.called_season
     if season is not None and season.headcount is not None:
         called_on = season.headcount.counted_on
         values = {"year": season.period.label, "date": format_short_date(called_on)}
+        values["measure"] = data.measure.pick(_("the headcount"), _("the turnover"))
         if (counted_on or data.setting.today) > called_on:
-            return _("No effect on the {year} due, which uses the headcount of {date}.", **values)
-        return _("The {year} due uses the headcount of {date}.", **values)
+            return _("No effect on the {year} due, which uses {measure} of {date}.", **values)
+        return _("The {year} due uses {measure} of {date}.", **values)
 
     category = next((candidate for candidate in data.setting.categories if candidate.id == category_id), None)
     if data.scale is None or category is None or category.is_honorary:
@@ -117,8 +126,8 @@ def format_dues_hint(
     if scale_line.to_headcount is not None:
         return _(
             "Bracket {low} to {high}: {amount}",
-            low=scale_line.from_headcount,
-            high=scale_line.to_headcount,
+            low=format_number(scale_line.from_headcount),
+            high=format_number(scale_line.to_headcount),
             amount=amount,
         )
     return _("Bracket {bracket}: {amount}", bracket=format_bracket(scale_line.bracket), amount=amount)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from datetime import date
 from functools import partial
 
 from PySide6.QtCore import Qt
@@ -31,15 +32,16 @@ from secretariat.features.members.rules.members import (
     State,
     get_category_title,
 )
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members.text import format_image_answer
 from secretariat.features.members.ui.shared.consents import list_unused_purposes
 from secretariat.features.members.ui.shared.field_widgets import (
     FormattedCodeEdit,
     OpenChoiceField,
     build_extra_field_widget,
-    build_headcount_edit,
     build_legal_form_field,
     build_phone_edit,
+    build_size_edit,
 )
 from secretariat.features.members_tab.member_display_status import is_state_offered
 from secretariat.features.members_tab.rows import MemberRow
@@ -169,9 +171,9 @@ class MemberForm(FormWidget):
         else:
             self.add("siret", "SIRET", FormattedCodeEdit(check_siret, locale_formatting.format_siret), 6)
         self.add("ape", _("APE code"), FormattedCodeEdit(check_ape, locale_formatting.format_ape), 6)
-        self.add("headcount", _("Headcount"), build_headcount_edit(), 4)
-        self.add("headcount_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: data.setting.today), 4)
+        self._add_size_fields(SizeMeasure.HEADCOUNT, data.setting.today)
         self._add_college_field(4)
+        self._add_size_fields(SizeMeasure.TURNOVER, data.setting.today)
         self._add_declared_fields(IDENTITY)
 
         groups = [NameChoice(group.id, group.name) for group in data.outside_groups]
@@ -259,6 +261,11 @@ class MemberForm(FormWidget):
                 else:
                     control = FormattedCodeEdit(field.read, field.write)
                 self.add(field.key, field.label, control, 4)
+
+    def _add_size_fields(self, measure: SizeMeasure, today: date) -> None:
+        span = measure.pick(4, 6)
+        self.add(measure.value, _(measure.label), build_size_edit(measure), span)
+        self.add(measure.date_key, measure.date_label, DateEdit(DateTense.PAST, today=lambda: today), span)
 
     def _add_college_field(self, span: int) -> None:
         options = [(None, "—"), *((college.id, college.name) for college in self.data.setting.colleges)]

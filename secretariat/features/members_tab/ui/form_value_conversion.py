@@ -30,6 +30,7 @@ from secretariat.features.members.rules.members import (
     Purpose,
 )
 from secretariat.features.members.rules.name_parsing import split_relative_name
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.features.members_tab.ui.editor_data import MemberEditorData
 
@@ -63,9 +64,10 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
     values["guardian_email"] = detail.guardian.email if detail.guardian else ""
     values["guardian_phone"] = detail.guardian.phone if detail.guardian else ""
 
-    latest = detail.latest_headcount
-    values["headcount"] = latest.count if latest else None
-    values["headcount_on"] = latest.counted_on if latest else None
+    for measure in SizeMeasure:
+        latest = detail.get_latest_size(measure)
+        values[measure.value] = latest.count if latest else None
+        values[measure.date_key] = latest.counted_on if latest else None
 
     for field in data.setting.extra_fields:
         is_date = field.kind is ExtraKind.DATE
@@ -88,6 +90,7 @@ def build_new_member_values(data: MemberEditorData, name: str = "") -> dict[str,
         "first_name": first,
         "last_name": last,
         "headcount_on": data.setting.today,
+        "turnover_on": data.setting.today,
         "joined_on": data.setting.today,
         "joins_guardian_family": True,
     }
@@ -109,9 +112,10 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
     plain_values = {name: values[name] for name in (*_PLAIN_FIELDS, *_ENROLMENT_FIELDS) if name in values}
     plain_values["country"] = plain_values.get("country") or "FR"
     plain_values |= _build_parent_values(values)
-    headcount_values = {}
-    if values.get("headcount") is not None:
-        headcount_values = {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today}
+    size_values: dict[str, Any] = {}
+    for measure in SizeMeasure:
+        if values.get(measure) is not None:
+            size_values |= {measure.value: values[measure], measure.date_key: values[measure.date_key] or today}
 
     try:
         return AddMember(
@@ -128,7 +132,7 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
             joins_guardian_family=values.get("joins_guardian_family", True),
             guardian_details=_build_guardian_details(data, values),
             **plain_values,
-            **headcount_values,
+            **size_values,
         )
     except ValidationError as validation_error:
         address_kinds = [address.kind for address in addresses]
@@ -185,6 +189,8 @@ def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year:
         joins_guardian_family=values.get("joins_guardian_family", True),
         headcount=values.get("headcount"),
         headcount_on=values.get("headcount_on") or data.setting.today,
+        turnover=values.get("turnover"),
+        turnover_on=values.get("turnover_on") or data.setting.today,
         season_year=year,
         category_id=values["category_id"],
         activity_ids=tuple(sorted(edit.added_ids)),
@@ -240,21 +246,20 @@ def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any])
         raise _map_errors_to_form_keys(validation_error, [], list(_ADDRESS_KINDS)) from None
 
 
-def build_headcount_command(data: MemberEditorData, values: Mapping[str, Any]) -> SetHeadcount | None:
-    """Build the command that records the form's headcount.
-
-    Return None for a new member, a person, or an empty or unchanged headcount.
-    """
+def build_size_commands(data: MemberEditorData, values: Mapping[str, Any]) -> list[SetHeadcount]:
+    """Build the commands that record the headcount and the turnover of a known organisation, if they were changed."""
     detail = data.detail
-    count = values.get("headcount")
-    if detail is None or count is None or detail.kind is PartyKind.PERSON:
-        return None
+    if detail is None or detail.kind is PartyKind.PERSON:
+        return []
 
-    day = values.get("headcount_on") or data.setting.today
-    latest = detail.latest_headcount
-    if latest is not None and latest.count == count and latest.counted_on == day:
-        return None
-    return SetHeadcount(party_id=detail.id, count=count, counted_on=day)
+    commands = []
+    for measure in SizeMeasure:
+        count = values.get(measure)
+        day = values.get(measure.date_key) or data.setting.today
+        latest = detail.get_latest_size(measure)
+        if count is not None and (latest is None or (latest.count, latest.counted_on) != (count, day)):
+            commands.append(SetHeadcount(party_id=detail.id, measure=measure, count=count, counted_on=day))
+    return commands
 
 
 def _build_guardian(data: MemberEditorData, values: Mapping[str, Any]) -> int | NewGuardian | None:

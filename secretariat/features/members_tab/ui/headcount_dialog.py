@@ -7,7 +7,8 @@ from PySide6.QtCore import QSize
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _
 from secretariat.features.members.commands import SetHeadcount
-from secretariat.features.members.ui.shared.field_widgets import build_headcount_edit
+from secretariat.features.members.rules.sizes import SizeMeasure
+from secretariat.features.members.ui.shared.field_widgets import build_size_edit
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.dialogs.form import FormDialog
@@ -19,7 +20,7 @@ def open_headcount_dialog(page: BaseMembersPage, row: MemberRow) -> FormDialog:
     app = page.app
     counted_on = page.setting.recounted_on or page.setting.today
     form = FormWidget(page.context)
-    form.add("count", _("Headcount"), build_headcount_edit(), 6, required=True)
+    form.add("count", _("Headcount"), build_size_edit(SizeMeasure.HEADCOUNT), 6, required=True)
     form.add_date("counted_on", _("Headcount on"), counted_on, tense=DateTense.PAST, span=6, required=True)
     subtitle = "" if row.headcount is None else _("Last known headcount: {count}", count=row.headcount)
 

@@ -217,6 +217,15 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
             text=lambda row: "" if row.headcount is None else locale_formatting.format_number(row.headcount),
             value=lambda row: row.headcount,
         ),
+        TableColumn(
+            key="turnover",
+            title=lambda: _("Turnover"),
+            kind="number",
+            width=130,
+            text=lambda row: "" if row.turnover is None else locale_formatting.format_number(row.turnover),
+            value=lambda row: row.turnover,
+            is_hidden=True,
+        ),
         TableColumn(key="college", title=lambda: _("College"), kind="muted", width=130, is_hidden=True),
         TableColumn(
             key="status",

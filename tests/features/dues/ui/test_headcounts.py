@@ -20,6 +20,7 @@ from secretariat.features.dues.routes import (
 )
 from secretariat.features.dues.ui.shared.enrolment_dialog import ChangeCause, EnrolmentDialog, open_enrolment_dialog
 from secretariat.features.members.commands import SetHeadcount
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.members_tab.ui.editor_data import format_dues_hint, load_member_editor_data
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_sample import COMPANIES, add_member, build_brackets, build_dues_call
@@ -52,7 +53,7 @@ def test_the_form_of_a_called_member_says_for_which_year_a_headcount_counts(
     app: Application, members: dict[str, int]
 ) -> None:
     data = run_outside_gui_thread(lambda: load_member_editor_data(app, members["Brume"]))
-    rule = "dépend de l’effectif au 04/01/2027."
+    rule = "utilise l’effectif au 04/01/2027."
     assert format_dues_hint(data, COMPANIES, 60, date(2027, 1, 4)) == f"La cotisation 2027 {rule}"
     assert format_dues_hint(data, COMPANIES, 60, date(2027, 1, 5)) == f"Sans effet sur la cotisation 2027, qui {rule}"
 
@@ -72,9 +73,9 @@ def test_the_enrolment_form_shows_the_headcount_of_the_call_and_correcting_it_re
 
     dialog = open_enrolment(screen, user, party_id)
     assert dialog.form.fields["headcount"].title.text() == "Effectif au 04/01/2027"
-    assert dialog.headcount.text() == "9"
+    assert dialog.sizes[SizeMeasure.HEADCOUNT].text() == "9"
 
-    user.click(dialog.headcount)
+    user.click(dialog.sizes[SizeMeasure.HEADCOUNT])
     user.press("Ctrl+A")
     user.type("25")
     user.wait(300)
@@ -93,7 +94,7 @@ def test_the_enrolment_form_has_no_headcount_for_a_rate_without_brackets(
     screen: Screen, user: SimulatedUser, members: dict[str, int]
 ) -> None:
     dialog = open_enrolment(screen, user, members["Doyenne"])
-    assert not dialog.headcount.isVisible()
+    assert not dialog.sizes[SizeMeasure.HEADCOUNT].isVisible()
     dialog.reject()
 
 

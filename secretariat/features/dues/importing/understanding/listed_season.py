@@ -20,6 +20,7 @@ from secretariat.features.member_import.member_refs import is_saved_ref, is_unsa
 from secretariat.features.member_import.rows import RateAnswer
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.members import State
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 
 class ListedDue(Struct, eq=False):
@@ -176,8 +177,9 @@ class ListedSeason:
     def _apply_line(self, member: Enrollee, line: ListedMember) -> Enrollee:
         if rate := line.values.get("category"):
             member = replace(member, category_id=self._find_or_assume_rate_id(rate))
-        if "headcount" in line.values and member.party_id not in self.enrolled:
-            member = replace(member, headcount=line.values["headcount"])
+        for measure in SizeMeasure:
+            if measure in line.values and member.party_id not in self.enrolled:
+                member = member.resize(measure, line.values[measure])
         if line.activities is not None:
             prices = self._price_named_activities(line.activities)
             member = replace(member, activities={id_: member.activities.get(id_, prices[id_]) for id_ in prices})

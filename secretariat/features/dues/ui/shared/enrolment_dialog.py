@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date, join_texts
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
@@ -25,7 +25,8 @@ from secretariat.features.dues.ui.shared.lowerings_field import LoweringsField
 from secretariat.features.dues.ui.shared.radio_field import RadioField
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rules.members import get_category_title
-from secretariat.features.members.ui.shared.field_widgets import build_headcount_edit
+from secretariat.features.members.rules.sizes import SizeMeasure
+from secretariat.features.members.ui.shared.field_widgets import build_size_edit
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
@@ -165,9 +166,13 @@ class EnrolmentDialog(FormDialog):
         self.stopped = label("", "small", wrap=True)
         form.add_widget(self.stopped)
 
-        self.headcount = build_headcount_edit()
-        headcount_help = _("Correct it only if it was wrong on that date. Later hirings count for next year.")
-        form.add("headcount", _("Headcount"), self.headcount, help=headcount_help)
+        self.sizes = {measure: build_size_edit(measure) for measure in SizeMeasure}
+        for measure, edit in self.sizes.items():
+            size_help = measure.pick(
+                _("Correct it only if it was wrong on that date. Later hirings count for next year."),
+                _("Correct it only if it was wrong on that date."),
+            )
+            form.add(measure.value, _(measure.label), edit, help=size_help)
         self._fill_headcount()
 
         self.fields.add_amount(4, help=_("Tax included, if any.") if self._has_invoices else "")
@@ -283,20 +288,22 @@ class EnrolmentDialog(FormDialog):
     def _fill_headcount(self) -> None:
         headcount = self.fields.offer.headcount
         if headcount is not None:
-            self.headcount.set_value(headcount.count)
+            self.sizes[self.fields.offer.measure].set_value(headcount.count)
 
     def _propose_cause(self, key: str) -> None:
         """Propose a mistake when the headcount is edited, since a later change of it would count for next year."""
-        if key == "headcount" and self._read_corrected_headcount() is not None:
+        if key in self.sizes and self._read_corrected_headcount() is not None:
             self.cause.set_value(ChangeCause.MISTAKE)
 
     def _show_headcount(self) -> None:
         """Show the headcount of the call, if the member's rate has brackets."""
         offer = self.fields.offer
-        field = self.form.fields["headcount"]
-        field.setVisible(offer.depends_on_headcount(self.members.value()) and not self._stops_class)
+        is_shown = offer.depends_on_headcount(self.members.value()) and not self._stops_class
+        for measure in SizeMeasure:
+            self.form.fields[measure].setVisible(is_shown and measure is offer.measure)
         if offer.headcount is not None:
-            field.title.setText(_("Headcount on {date}", date=format_short_date(offer.headcount.counted_on)))
+            title = offer.measure.pick(N_("Headcount on {date}"), N_("Turnover on {date}"))
+            self.form.fields[offer.measure].title.setText(_(title, date=format_short_date(offer.headcount.counted_on)))
 
     def _show_amount(self, quote: EnrolmentQuote, *, is_for_one: bool) -> None:
         is_typed = bool(self.fields.amount.text())
@@ -362,7 +369,7 @@ class EnrolmentDialog(FormDialog):
 
     def _read_corrected_headcount(self) -> int | None:
         known = self.fields.offer.headcount
-        typed: int | None = self._read_shown("headcount")
+        typed: int | None = self._read_shown(self.fields.offer.measure)
         return None if known is None or typed == known.count else typed
 
     def _build_quoted_command(self, year: int) -> SaveEnrolment:
@@ -382,7 +389,8 @@ class EnrolmentDialog(FormDialog):
             lowerings=self.lowerings.value(),
             offers_missed_weeks=not self._enrolment.is_renewal,
             amount=self._read_shown("amount"),
-            headcount=self._read_corrected_headcount(),
+            headcount=self.fields.offer.measure.pick(self._read_corrected_headcount(), None),
+            turnover=self.fields.offer.measure.pick(None, self._read_corrected_headcount()),
             over={party_id: choices[party_id] for party_id in edits if party_id in choices},
         )
 

@@ -11,15 +11,17 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_phone
+from secretariat.core.locale_formatting import format_number, format_phone
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.phone_validation import check_phone
 from secretariat.features.association.rules import Territory
+from secretariat.features.members.fields.cell_parsers import parse_turnover
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.name_picker import NamePicker
-from secretariat.ui.widgets.value_edits import CountEdit
+from secretariat.ui.widgets.value_edits import CountEdit, ValueEdit
 
 LEGAL_FORMS = (
     "SAS",
@@ -88,8 +90,20 @@ def build_phone_edit(territory: Territory) -> FormattedCodeEdit:
     return FormattedCodeEdit(lambda text: check_phone(text, territory.value), format_phone)
 
 
-def build_headcount_edit() -> CountEdit:
-    """Build the input for an organisation's number of employees. Zero is allowed."""
+class TurnoverEdit(ValueEdit[int]):
+    """A turnover, typed as « 850 000 » or « 1,2 M€ »."""
+
+    def _parse(self, text: str) -> int:
+        return parse_turnover(text) or 0
+
+    def _format(self, value: int) -> str:
+        return format_number(value)
+
+
+def build_size_edit(measure: SizeMeasure) -> ValueEdit[int]:
+    """Build the input for an organisation's number of employees or turnover. Zero is allowed."""
+    if measure is SizeMeasure.TURNOVER:
+        return TurnoverEdit()
     return CountEdit(N_("Enter a whole number of employees, for example 38."), minimum=0, max_digits=8)
 
 

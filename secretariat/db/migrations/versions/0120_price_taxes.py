@@ -3,8 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
-revision = "0118"
-down_revision = "0117"
+revision = "0120"
+down_revision = "0119"
 
 
 def upgrade() -> None:
