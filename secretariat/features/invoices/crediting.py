@@ -74,7 +74,7 @@ def _share_amount(unit: WriteUnit, invoice: InvoiceRow, command: LowerInvoice) -
     available = sum((share.total for share in shares), ZERO)
     amount = available if command.amount is None else check_field_amount(unit, "amount", command.amount)
     if amount >= invoice.remainder:
-        message = N_("Enter less than {amount}. To credit all of it, cancel the invoice.")
+        message = N_("Enter less than {amount}. For a full credit note, cancel the invoice.")
         raise ValidationError({"amount": UserError(message, amount=format_money(invoice.remainder, currency))})
     if amount > available:
         error = UserError(N_("Enter {amount} at most for this place."), amount=format_money(available, currency))
