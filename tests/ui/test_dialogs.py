@@ -347,7 +347,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     TeacherListPreview: on_class("Liste du professeur"),
     EnrolmentSheetsDialog: lambda window: window.go_to(EnrolmentSheetsRoute()),
     OnlinePaymentsDialog: lambda window: open_online_payments(window, window.context, None),
-    NewRateDialog: opened_by(lambda window: NewRateDialog(window, window.context, "EUR", None)),
+    NewRateDialog: opened_by(lambda window: NewRateDialog(window, window.context, "EUR", None, None)),
     CallsSentDialog: lambda window: CallsSentDialog(
         window, window.context, window.context.opened.dues.campaign_detail().campaign
     ).open(),

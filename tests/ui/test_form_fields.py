@@ -31,7 +31,7 @@ NAME_KEYS = re.compile(
 # The tense that users expect of each date field, stated independently of the program.
 EXPECTED_TENSES = {
     **dict.fromkeys(
-        ("headcount_on", "counted_on", "paid_on", "refunded_on", "changed_on", "given_on", "on"),
+        ("headcount_on", "turnover_on", "counted_on", "paid_on", "refunded_on", "changed_on", "given_on", "on"),
         DateTense.PAST,
     ),
     **dict.fromkeys(("received_on", "answered_on", "granted_on"), DateTense.PAST),

@@ -478,7 +478,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, invoice": [(build_invoice_form, an_invoice)],
     "dues, call": [(RequestDuesDialog, lambda window: window.go_to(NewCampaignRoute()))],
     "dues, scale": [(ScaleView, in_scales)],
-    "dues, rate": [(NewRateDialog, lambda window: NewRateDialog(window, window.context, "EUR", None).open())],
+    "dues, rate": [(NewRateDialog, lambda window: NewRateDialog(window, window.context, "EUR", None, None).open())],
     "dues, unlocking": [(open_unlock_dialog, unlocking)],
     "accounts": [
         (TransactionForm, lambda window: window.go_to(NewTransactionRoute())),
