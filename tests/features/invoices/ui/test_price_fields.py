@@ -57,7 +57,12 @@ def test_a_sale_typed_before_tax_is_stored_with_it_and_edited_without(
 
     form = open_form(None)
     form.get_control("taxation", PriceTaxField).set_value(Taxation.VAT)
-    for key, text in (("amount", "500"), ("party_id", "Sylva"), ("description", "Étude"), ("category_id", "presta")):
+    for key, text in (
+        ("amount", "500"),
+        ("party_id", form.setting.choices.payers[0].name),
+        ("description", "Étude"),
+        ("category_id", "form"),
+    ):
         form.focus(key)
         user.type(text)
         user.press("Tab")
