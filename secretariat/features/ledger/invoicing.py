@@ -91,8 +91,9 @@ def credit_active_invoice(unit: WriteUnit, receivable: Receivable, reason: str, 
 
 def build_credit_note_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice about the credit notes that an action issued, unless its label names them."""
-    issued = unit.find_changed_rows(Invoice, "cancels_id").keys() | unit.find_changed_rows(Invoice, "lowers_id").keys()
-    notes = [row for row in load_invoice_rows(unit.session, issued) if row.is_credit_note]
+    issued = unit.find_changed_rows(Invoice, "cancels_id", "lowers_id")
+    note_ids = [id_ for id_, (_before, after) in issued.items() if after.get("cancels_id") or after.get("lowers_id")]
+    notes = load_invoice_rows(unit.session, note_ids) if note_ids else ()
     if not notes or notes[0].number in unit.values.values():
         return
 
