@@ -38,8 +38,8 @@ def _is_in_force(on: date | None = None) -> ColumnElement[bool]:
         *is_issued,
     )
     return and_(
-        Invoice.cancels_id.is_(None),
-        Invoice.lowers_id.is_(None),
+        # Given an indexed column, SQLite expects few rows without a value, and reads all invoices for each debt.
+        func.coalesce(Invoice.cancels_id, Invoice.lowers_id).is_(None),
         ~exists().where(note.cancels_id == Invoice.id, *is_issued),
         InvoiceItem.net + InvoiceItem.tax > lowered.scalar_subquery(),
     )
