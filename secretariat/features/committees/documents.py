@@ -173,10 +173,12 @@ def _build_sections(change: OfficersDiff, *, is_without_change: bool) -> tuple[O
     )
     sections = [section for section in current if section.rows]
 
+    # Somebody whose position changed may have left an office.
+    is_known_that_all_stay = change.has_former_officers and not change.changed
     outgoing = OfficersSection(
         title=_("Outgoing officers"),
         rows=[_build_cells(officer) for officer in change.outgoing],
-        empty=_("Nobody left office.") if change.has_former_officers and not is_without_change else "",
+        empty=_("Nobody left office.") if is_known_that_all_stay and not is_without_change else "",
     )
     return (*sections, outgoing)
 

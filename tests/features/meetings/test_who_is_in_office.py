@@ -10,6 +10,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.signers import select_signers
+from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveMandate
 from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import CommitteeKind
@@ -20,6 +21,7 @@ from secretariat.hookspecs.dashboard import TODO_ITEMS
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.holding import write_notes
 from tests.helpers.services.office_elections import Club, finish_minutes
 
@@ -337,6 +339,14 @@ def test_the_list_says_that_nobody_left_if_the_former_board_is_known(club, tmp_p
 def test_the_list_does_not_say_that_nobody_left_if_the_former_board_is_unknown(club, tmp_path):
     club.elect_board(club.denise)
 
+    assert "quitté ses fonctions" not in read_printed_list(club, tmp_path / "list.pdf", club.day)
+
+
+def test_the_list_does_not_say_that_nobody_left_if_a_replaced_officer_stays_on_the_board(club, tmp_path):
+    enter_officers(club.app, ((Office.PRESIDENT, club.alice), (Office.TREASURER, club.bruno)), seat=Seat.BOTH)
+    club.elect((Office.TREASURER, club.denise))
+
+    assert club.officers()["Bruno"] == "Administrateur"
     assert "quitté ses fonctions" not in read_printed_list(club, tmp_path / "list.pdf", club.day)
 
 
