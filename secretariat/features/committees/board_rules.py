@@ -20,6 +20,7 @@ from secretariat.features.committees.rules import (
     MandateOrigin,
     SignaturePower,
     expand_presidency,
+    find_joint_offices,
 )
 
 # Nobody is their own deputy: winning one office of a group gives up the others.
@@ -131,12 +132,22 @@ def has_own_board(lines: Iterable[BoardLine]) -> bool:
     return any(line.seat & Seat.BOARD for line in lines)
 
 
+def list_filled_offices(lines: Iterable[BoardLine]) -> set[MandateFunction]:
+    """Return the offices that some lines hold, among those that usually have one holder."""
+    offices = {office for line in lines if line.seat for office in line.offices}
+    return expand_presidency(offices & SINGLE_OFFICES)
+
+
 def list_taken_offices(changes: Iterable[tuple[BoardLine | None, BoardLine]]) -> set[MandateFunction]:
-    """Return the offices whose holders are replaced by some (former line, new line) pairs."""
+    """Return the offices whose holders are replaced by some (former line, new line) pairs.
+
+    Like a co-president, a co-treasurer or a co-secretary replaces nobody.
+    """
     taken: set[MandateFunction] = set()
     for former, line in changes:
         if line.seat:
-            taken |= SINGLE_OFFICES.intersection(line.offices).difference(former.offices if former else ())
+            gained = SINGLE_OFFICES.intersection(line.offices).difference(former.offices if former else ())
+            taken |= gained - find_joint_offices(line.title)
     return expand_presidency(taken)
 
 

@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.board_rules import BoardLine, Seat, list_taken_offices
+from secretariat.features.committees.board_rules import BoardLine, Seat, list_filled_offices
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.mutations import get_or_create_committee
 from secretariat.features.committees.new_mandates import build_rest_of_term, format_stored_title
@@ -63,7 +63,7 @@ class BoardWriter:
     def write(self, lines: Mapping[int, BoardLine], appointed_ids: Collection[int]) -> None:
         """End, continue and add mandates for some people, by id. ``appointed_ids`` start a term in the bureau."""
         # Of two holders of an office, only the later one signs, so those who share it start together.
-        shared = list_taken_offices((None, lines[person_id]) for person_id in appointed_ids)
+        shared = list_filled_offices(lines[person_id] for person_id in appointed_ids)
 
         for person_id, line in lines.items():
             seats = self._held.get(person_id, {})

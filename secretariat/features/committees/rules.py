@@ -160,6 +160,12 @@ def list_held_offices(function: MandateFunction, title: str) -> tuple[MandateFun
     return tuple(offices)
 
 
+def find_joint_offices(title: str) -> set[MandateFunction]:
+    """Return the offices that a title such as « Co-trésorière » names as shared."""
+    parts = [part for part in _TITLE_SEPARATOR.split(title) if re.match(r"co\b", normalize(part))]
+    return {office for part in parts if (office := guess_office(part))}
+
+
 def expand_presidency(offices: set[MandateFunction]) -> set[MandateFunction]:
     """Count president and co-president as one office."""
     return offices | PRESIDENCY if offices & PRESIDENCY else offices

@@ -7,11 +7,13 @@ import pytest
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.board_rules import Seat
+from secretariat.features.committees.board_rules import BoardLine, Seat
+from secretariat.features.committees.commands import SaveBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models.voting import Election
+from secretariat.features.meetings.voting.commands import StatedCandidate
 from secretariat.features.meetings.voting.queries.elections import SHARING_KEY
 from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.office_elections import Club
@@ -67,6 +69,29 @@ def test_a_shared_office_has_two_holders_who_both_sign(club):
     assert "quitte" not in club.statement()
     treasurers = {row.name for row in club.app.association.signers() if row.title.startswith("Trésori")}
     assert treasurers == {"Bruno Caron", "Denise Roy"}
+
+
+@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
+def test_an_elected_co_treasurer_marks_the_treasurer_who_stays_and_signs_too(club, kind):
+    enter_board(club)
+    candidate = StatedCandidate(person=club.denise, offices=(Office.TREASURER,), title="Co-trésorière")
+
+    election_id = club.elect(committee_id=kind, candidates=(candidate,))
+
+    assert club.list_undecided(election_id) == {club.bruno}
+    assert "quitte" not in club.statement()
+    signers = {(row.name, row.title) for row in club.app.association.signers()}
+    assert signers >= {("Bruno Caron", "Trésorier"), ("Denise Roy", "Co-trésorière")}
+
+
+def test_a_co_treasurer_who_is_entered_by_hand_joins_the_treasurer(club):
+    enter_board(club)
+    line = BoardLine(person=club.denise, seat=Seat.BOTH, offices=(Office.TREASURER,), title="Co-trésorière")
+
+    club.app.committees.save_board(SaveBoard(lines=(line,), changed_on=club.day))
+
+    signers = {(row.name, row.title) for row in club.app.association.signers()}
+    assert signers >= {("Bruno Caron", "Trésorier"), ("Denise Roy", "Co-trésorière")}
 
 
 def test_an_answer_cannot_unseat_a_winner(club):

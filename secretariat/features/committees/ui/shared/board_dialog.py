@@ -18,7 +18,14 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.board_rules import BoardLine, Seat, has_own_board, list_taken_offices, step_down
+from secretariat.features.committees.board_rules import (
+    BoardLine,
+    Seat,
+    has_own_board,
+    list_filled_offices,
+    list_taken_offices,
+    step_down,
+)
 from secretariat.features.committees.commands import SaveBoard
 from secretariat.features.committees.rows import BoardChoices, CommitteePersonChoice
 from secretariat.features.committees.rules import (
@@ -76,7 +83,7 @@ class BoardForm(BoardTable):
         # A first bureau starts with those whom the members' records name, and with the three usual offices.
         proposed = [line for line in choices.proposed if f"of_{line.person}" not in self._lines]
         if choices.is_first_entry and len(choices.lines) <= 1:
-            vacant = SINGLE_OFFICES - list_taken_offices((None, line) for line in (*choices.lines, *proposed))
+            vacant = SINGLE_OFFICES - list_filled_offices((*choices.lines, *proposed))
             proposed += [BoardLine(person="", offices=(office,)) for office in PROTOCOL_ORDER if office in vacant]
         for line in proposed:
             row = self._add_newcomer()
