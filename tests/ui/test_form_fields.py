@@ -34,7 +34,7 @@ EXPECTED_TENSES = {
         ("headcount_on", "turnover_on", "counted_on", "paid_on", "refunded_on", "changed_on", "given_on", "on"),
         DateTense.PAST,
     ),
-    **dict.fromkeys(("received_on", "answered_on", "granted_on"), DateTense.PAST),
+    **dict.fromkeys(("received_on", "answered_on", "granted_on", "sent_on"), DateTense.PAST),
     **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), DateTense.PAST),
     **dict.fromkeys(("repeat_until", "day"), DateTense.COMING),
     "noted_on": DateTense.PAST,
@@ -102,7 +102,7 @@ def check_keys(picker: NamePicker[object], user: SimulatedUser) -> None:
 
 def check_name_fields(form: FormWidget, form_source: FormBuilder, user: SimulatedUser) -> None:
     """Check that every name field is the picker, with its usual keys."""
-    for key, field in form.fields.items():
+    for key, field in list(form.fields.items()):  # typing a name in a table adds a row
         control = field.control
         if NAME_KEYS.fullmatch(key) and isinstance(control, QLineEdit):
             assert isinstance(control, NamePicker), f"{form_source}: {key}"
