@@ -6,8 +6,6 @@ from secretariat.cli.arguments import check_document_path
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo
 from secretariat.core.i18n import _
-from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.statement import build_statement_tables, list_statement_notes
 from secretariat.features.ledger.cli import echo_report_tables, find_id_by_words
 from secretariat.hookspecs.cli import Subparsers
 
@@ -21,6 +19,9 @@ def add_commands(commands: Subparsers) -> None:
 
 
 def print_statement(context: CommandContext, arguments: Namespace) -> None:
+    from secretariat.features.grants.service import GrantsService
+    from secretariat.features.grants.statement import build_statement_tables, list_statement_notes
+
     service = context.app.service(GrantsService)
     grant_id = find_id_by_words(context.app.ledger.grant_names(), arguments.grant)
     if arguments.pdf:

@@ -321,7 +321,7 @@ def test_a_mailing_too_heavy_for_microsoft_is_not_queued(app: Application) -> No
     app.mail_accounts.save(WORK_ACCOUNT)
     files = [MailAttachment(name="Comptes.pdf", content=bytes(2_500_000))]
     email = build_email(add_recipient(app, "a", "a@asso.example"), "a", "a@asso.example", files=files)
-    with pytest.raises(UserError, match=r"Microsoft.*2\sMo"):
+    with pytest.raises(UserError, match=r"n’accepte que 2\sMo.*Comptes.pdf"):
         queue_messages(app, email)
     assert app.outbox.mailings() == ()
 

@@ -32,7 +32,7 @@ def test_blank_attendance_sheet_lists_proxies_on_the_row_of_their_holder(app: Ap
         "Pouvoir de Société Perdue",
         "2",
     )
-    assert rows["Société Perdue"].note == "pouvoir donné à Abeille Data"
+    assert rows["Société Perdue"].note == "pouvoir donné à Abeille Data (Claire Aubert)"
     assert "L’Amie du numérique" not in rows
     assert dict(sheet.totals)["Voix"] == ""
 
