@@ -86,7 +86,7 @@ def write_demo_report(app: Application, year: int, word: str, chapters: Sequence
 
     with app.store.write() as unit:
         require_draft_version(unit, year).cover = _store_landscape(unit, year)
-        picture = _store_landscape(unit, 2 * year)
+        picture = _store_landscape(unit, 2 * year) if any(chapter.picture for chapter in chapters) else ""
 
     app.annual_report.save_chapter(SaveReportChapter(year=year, key=PRESIDENT_CHAPTER, text=word))
     for chapter in chapters:

@@ -387,7 +387,7 @@ class Treasurer:
         is_still_owed = self.random.random() < 0.6
         invoice = self._choose(row for row in service.invoices().rows if row.is_active)
         service.credit_invoice(CreditInvoice(id=invoice.id, reason="Erreur", is_still_owed=is_still_owed))
-        self.notes.billed.append((self.app.today, ZERO if is_still_owed else -invoice.total))
+        self.notes.billed.append((self.app.today, ZERO if is_still_owed else -invoice.remainder))
 
     def do_sell_ticket(self) -> None:
         price = self._choose_amount(40)

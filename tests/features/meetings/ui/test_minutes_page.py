@@ -549,6 +549,7 @@ def test_a_second_years_assembly_with_an_election_takes_at_most_25_clicks(
     scroll_to_text(view, "2. Élection")
     counting_user.click(view.election)
     counting_user.click("Tous réélus")
+    counting_user.click("Continuer")
     counting_user.click("Enregistrer")
 
     counting_user.click(view.header.chair)
