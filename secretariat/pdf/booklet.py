@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 KEY_FIGURES_PER_ROW = 3
 
 
-class KeyFigure(NamedTuple):
+class BookletFigure(NamedTuple):
     """The texts of a large figure. ``comparison`` may be empty."""
 
     label: str
@@ -87,7 +87,7 @@ class Booklet(Struct, frozen=True, kw_only=True):
     cover_titles: tuple[str, str]
     lines: tuple[str, ...] = ()
     cover_photo: bytes | None = None
-    key_figures: tuple[KeyFigure, ...] = ()
+    key_figures: tuple[BookletFigure, ...] = ()
     note: str = ""
     chapters: tuple[BookletChapter, ...]
     pictures: Mapping[str, bytes] = msgspec.field(default_factory=dict)

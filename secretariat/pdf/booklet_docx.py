@@ -16,7 +16,7 @@ from PIL import ImageOps
 from secretariat.core.i18n import _
 from secretariat.pdf import bar_charts
 from secretariat.pdf.atomic_file_output import Target
-from secretariat.pdf.booklet import KEY_FIGURES_PER_ROW, BarChart, Booklet, KeyFigure
+from secretariat.pdf.booklet import KEY_FIGURES_PER_ROW, BarChart, Booklet, BookletFigure
 from secretariat.pdf.booklet_pdf import COVER_PHOTO_HEIGHT, TILE_GAP, TILE_WIDTH, fit_value_size
 from secretariat.pdf.colours import choose_fill_colours
 from secretariat.pdf.docx_elements import (
@@ -114,7 +114,7 @@ class _BookletLayout(DocxLayout):
         if booklet.has_contents:
             self._add_contents()
 
-    def _add_tiles(self, figures: Sequence[KeyFigure]) -> None:
+    def _add_tiles(self, figures: Sequence[BookletFigure]) -> None:
         widths = [TILE_WIDTH, TILE_GAP] * KEY_FIGURES_PER_ROW
         cells = add_grid(self.file, 1, widths[:-1], padding=1.8).rows[0].cells
         for cell, figure in zip(cells[::2], figures, strict=False):

@@ -19,7 +19,7 @@ from secretariat.pdf.block_layout import (
     paragraph,
     sum_strip_heights,
 )
-from secretariat.pdf.booklet import KEY_FIGURES_PER_ROW, BarChart, Booklet, BookletChapter, KeyFigure
+from secretariat.pdf.booklet import KEY_FIGURES_PER_ROW, BarChart, Booklet, BookletChapter, BookletFigure
 from secretariat.pdf.canvas import ARTIFACT, PdfCanvas
 from secretariat.pdf.colours import choose_fill_colours
 from secretariat.pdf.fonts import Face, measure_text
@@ -152,12 +152,12 @@ def _lay_out_front(booklet: Booklet, entries: Sequence[tuple[str, int]]) -> list
     return [Block(tuple(strips))]
 
 
-def fit_value_size(figures: Sequence[KeyFigure]) -> float:
+def fit_value_size(figures: Sequence[BookletFigure]) -> float:
     """Return the font size of a row of key figures, which are read together: that at which the longest fits."""
     return min(fit_lines(figure.value, Face.BOLD, 24.0, 9.0, _TILE_TEXT_WIDTH, 1).size for figure in figures)
 
 
-def _build_tiles(figures: Sequence[KeyFigure], accent: str) -> Strip:
+def _build_tiles(figures: Sequence[BookletFigure], accent: str) -> Strip:
     value_size = fit_value_size(figures)
     boxes: list[PlacedBox] = []
     texts = []

@@ -16,7 +16,7 @@ from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minu
 from secretariat.features.members.card_content import CardIssuer
 from secretariat.features.members.membership_card_pdf import write_card
 from secretariat.features.projects.certificate import LabelCertificate, write_label_certificate
-from secretariat.pdf.booklet import BarChart, Booklet, BookletChapter, ChartSeries, KeyFigure
+from secretariat.pdf.booklet import BarChart, Booklet, BookletChapter, BookletFigure, ChartSeries
 from secretariat.pdf.booklet_pdf import write_booklet_pdf
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
 from tests.helpers.pdf.batches import (
@@ -59,7 +59,7 @@ def _annual_report() -> bytes:
         letterhead=HEAD,
         title="Rapport 2026",
         cover_titles=("Rapport", "2026"),
-        key_figures=(KeyFigure("Adhérents", "56", "50 en 2025"),),
+        key_figures=(BookletFigure("Adhérents", "56", "50 en 2025"),),
         chapters=(BookletChapter("Le mot", (body,)), BookletChapter("Les chiffres", tuple(charts))),
     )
     return write_to_bytes(write_booklet_pdf, booklet)

@@ -57,7 +57,8 @@ def test_a_pdf_prints_addresses_and_tags_its_links_and_nested_lists() -> None:
     page: Any = pypdf.PdfReader(file).pages[0]
     text = " ".join(page.extract_text().split())
     assert "la notification (https://ville.example/a), 5*3. 1. Devis • piano 2. Signer 1. Relancer" in text
-    assert "Ville (a@ville.example) 100 Le concert" in text
+    assert "Ville (a@ville.example) 100" in text
+    assert "Le concert" not in text  # a description is for those who cannot see the picture
 
     links = [annotation.get_object() for annotation in page["/Annots"]]
     assert [link["/A"]["/URI"] for link in links] == ["https://ville.example/a", "mailto:a@ville.example"]
@@ -80,7 +81,6 @@ def test_a_word_document_uses_real_styles_lists_links_and_page_numbers() -> None
         ("List Bullet", "piano"),
         ("List Number", "Signer"),
         ("List Number", "Relancer"),
-        ("Caption", "Le concert"),
     ]
 
     first, nested, second, restarted = (paragraph._p.pPr.numPr for paragraph in paragraphs[3:7])

@@ -367,4 +367,4 @@ def test_a_class_stopped_on_the_day_of_a_payment_frees_the_same_money_if_typed_l
         enter_on(late, MARCH if fact.day == day else fact.day, fact)
 
     assert list_differences(read_figures(on_time), read_figures(late)) == []
-    assert on_time.find_place("Repas", BEA).left == 0
+    assert [payment.credit for payment in late.list_advances(BEA)] == [100]

@@ -536,7 +536,7 @@ def type_up_second_assembly(school: School) -> None:
     )
     election_id = app.voting.record_election(election)
 
-    assert "élit Hana Henry" in school.finish_minutes(meeting_id)
+    assert "élit au conseil d’administration Hana Henry" in school.finish_minutes(meeting_id)
     assert school.list_board() == ["Alice", "Bruno", "Carla", "Hana"]
 
     # A second version of the minutes corrects the name.
@@ -547,13 +547,18 @@ def type_up_second_assembly(school: School) -> None:
     minutes = school.finish_minutes(meeting_id)
 
     assert not find_missing_facts(
-        minutes, "Version 2", "réélit", "Bruno Blanc", "élit Gaël Girard", "Denis Costa quitte"
+        minutes,
+        "Version 2",
+        "réélit",
+        "Bruno Blanc",
+        "élit au conseil d’administration Gaël Girard",
+        "Denis Costa quitte",
     )
 
     pack = [read_pdf_body(content) for _name, content in app.minute_book.build_filing_pack(meeting_id).files]
     _guide, filed_minutes, extract, officers = pack
     assert filed_minutes == minutes
-    assert "élit Gaël Girard" in extract
+    assert "élit au conseil d’administration Gaël Girard" in extract
     assert not find_missing_facts(
         officers, "Nouveaux", "GIRARD Gaël", "inchangés", "Bruno", "Alice", "Carla", "sortants", "COSTA Denis"
     )

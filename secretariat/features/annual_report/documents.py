@@ -11,7 +11,7 @@ from secretariat.features.annual_report import text as reports_text
 from secretariat.features.annual_report.chapter_listing import list_chapter_parts, list_key_figures
 from secretariat.features.annual_report.rows import AnnualReport, IndicatorFigure, ReportChapterRow
 from secretariat.features.annual_report.rules import FIGURES_CHAPTER
-from secretariat.pdf.booklet import Booklet, BookletChapter, KeyFigure
+from secretariat.pdf.booklet import Booklet, BookletChapter, BookletFigure
 from secretariat.pdf.letterhead import Letterhead
 
 _TOP_HEADING = re.compile(r"^# ", re.MULTILINE)
@@ -47,11 +47,11 @@ def build_report_booklet(
     )
 
 
-def _build_key_figure(report: AnnualReport, figure: IndicatorFigure) -> KeyFigure:
+def _build_key_figure(report: AnnualReport, figure: IndicatorFigure) -> BookletFigure:
     comparison = reports_text.format_compared_value_with_year(report, figure) if figure.before else ""
     change = reports_text.format_figure_change(figure)
     # A percentage means nothing for a result, which may change its sign.
     if comparison and change not in ("", "=") and figure.key != "result":
         comparison = f"{comparison} ({change})"
     label = reports_text.format_printed_label(report, figure)
-    return KeyFigure(label, reports_text.format_headline_value(report, figure), comparison)
+    return BookletFigure(label, reports_text.format_headline_value(report, figure), comparison)

@@ -5,14 +5,16 @@ Every start imports this module, so the modules that do the work are imported on
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_today
 from secretariat.features.dues import FEATURE
 from secretariat.features.dues.models import (
+    ActivityChange,
     ActivityPrice,
     Due,
     Enrolment,
@@ -24,6 +26,7 @@ from secretariat.features.dues.models import (
 )
 from secretariat.features.ledger.models import Invoice, Payment, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.rules.kinds import TransactionKind
+from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.members.models import (
     Headcount,
     HouseholdMember,
@@ -224,13 +227,32 @@ def _resplit_after_correction(unit: WriteUnit) -> None:
             days.append(payment.paid_on)
             party_ids.add(payment.party_id)
 
-    if days:
-        from secretariat.features.dues.queries.advances import load_debtor_ids
-        from secretariat.features.dues.service.later_payments import resplit_payments
+    if not days:
+        return
 
-        party_ids |= load_debtor_ids(unit.session, unit.list_changed_ids(Due))
-        resplit_payments(unit, party_ids, min(days))
-        unit.session.flush()
+    # A class that stops, like any change of today, comes after the payments already entered for its day.
+    today = load_today(unit)
+    since = min(days)
+    is_new_fact = not party_ids and (since >= today or unit.find_changed_rows(ActivityChange, "changed_on"))
+    if is_new_fact and not _raises_shared_due(unit, adjustments, min(since, today)):
+        if since >= today:
+            return
+        since += DAY
+
+    from secretariat.features.dues.queries.advances import load_debtor_ids
+    from secretariat.features.dues.service.later_payments import resplit_payments
+
+    party_ids |= load_debtor_ids(unit.session, unit.list_changed_ids(Due))
+    resplit_payments(unit, party_ids, since)
+    unit.session.flush()
+
+
+def _raises_shared_due(unit: WriteUnit, adjustments: Sequence[ReceivableAdjustment | None], since: date) -> bool:
+    """Return whether adjustments raise a due that was paid together with other debts, on a day or later."""
+    from secretariat.features.dues.queries.shared_payments import has_shared_payment
+
+    raised_ids = {line.receivable_id for line in adjustments if line is not None and line.amount > 0}
+    return has_shared_payment(unit.session, raised_ids, since)
 
 
 def _may_move_advance(change: RowChange) -> bool:

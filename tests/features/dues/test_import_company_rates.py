@@ -100,5 +100,5 @@ def test_last_years_list_keeps_the_headcount_and_the_contacts_of_this_year(app: 
     with app.store.read() as unit:
         (member,) = load_existing_members(unit.session, None, app.today).values()
     assert (member.values["category"], member.values["headcount"]) == ("Entreprise", 12)
-    assert member.headcounts[date(2026, 1, 1)] == 5
+    assert member.sizes[SizeMeasure.HEADCOUNT][date(2026, 1, 1)] == 5
     assert [contact.name for contact in member.contacts] == ["Léa Roux"]

@@ -176,7 +176,7 @@ LAYOUTS = {
         "Claire;a@example.org;Roux;Eve;e@example.org;Camille Morel;06 00 00 00 01;2019",
         "Verrerie Noël;Verre;3 quai du Port;16100;Cognac;05 45 12 34 02;www.v.example.org;40;5400;Caron;Paul;"
         "b@example.org;Blanc;Marc;m@example.org;Camille Morel;06 00 00 00 01;2021",
-        "name extra street postcode city phone website headcount extra contact.1.last_name contact.1.first_name "
+        "name extra street postcode city phone website headcount turnover contact.1.last_name contact.1.first_name "
         "contact.1.email contact.2.last_name contact.2.first_name contact.2.email extra extra joined_on",
     ),
 }

@@ -649,7 +649,7 @@ def test_one_member_is_read_with_the_same_number_of_statements_however_much_it_h
         count_statements(app, lambda member_id=member_id: app.members.member(member_id))
         for member_id in (sparse_id, complete_id)
     ]
-    assert statement_counts[0] == statement_counts[1] <= 16
+    assert statement_counts[0] == statement_counts[1] <= 17
 
 
 def test_an_organisation_is_turned_into_a_person_and_back(app: Application, category_id: int) -> None:

@@ -236,7 +236,7 @@ def test_the_list_takes_the_same_number_of_statements_for_any_number_of_members(
     few = count_statements(app, app.overview.rows)
     category = app.members.categories()[0].id
     app.members.add_members_in_bulk([build_member(f"Société {index}", category, headcount=2) for index in range(60)])
-    assert count_statements(app, app.overview.rows) == few <= 54
+    assert count_statements(app, app.overview.rows) == few <= 55
 
 
 def test_a_member_with_no_overdue_due_is_up_to_date_in_the_list_and_the_key_figures(
@@ -363,7 +363,7 @@ def test_one_member_is_shown_in_a_constant_number_of_statements(app: Application
         count_statements(app, lambda name=name: app.overview.detail(cluster[name])) for name in ("cobalt", "abeille")
     }
     assert len(counted) == 1
-    assert counted.pop() <= 45
+    assert counted.pop() <= 46
 
 
 def test_the_search_finds_members_persons_events_and_meetings(app: Application, cluster: dict[str, int]) -> None:

@@ -1,11 +1,13 @@
 """Load the debts among which a payment is shared, and the advances that wait beside them."""
 
 from collections.abc import Collection
+from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due
@@ -45,6 +47,13 @@ def load_shares_entered_first(session: Session, payment: Transaction, due_ids: C
         Transaction.cancelled_on.is_(None),
     )
     return dict(session.execute(query.group_by(Split.receivable_id)).all())
+
+
+def has_shared_payment(session: Session, due_ids: Collection[int], since: date) -> bool:
+    """Return whether the program has shared a payment, made on a day or later, between one of some dues and others."""
+    query = select_splits(Split.id).where(Transaction.sharing == PaymentSharing.PROPOSED, Transaction.paid_on >= since)
+    conditions = iter_id_filters(Split.receivable_id, due_ids)
+    return any(session.scalar(query.where(condition).limit(1)) for condition in conditions)
 
 
 def load_unpaid_debts(session: Session, debt_ids: Collection[int]) -> list[Charge]:
