@@ -14,6 +14,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.fields.existing_member_values import load_existing_members
+from secretariat.features.members.rules.sizes import SizeMeasure
 
 RATES = (Rate(name="Entreprise", amount=Decimal(160)), Rate(name="Créateur", amount=Decimal(80)))
 
