@@ -6,7 +6,7 @@ See docs/design/storage.md#copies.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection
 from typing import Any
 
 from sqlalchemy import (
@@ -37,15 +37,20 @@ from secretariat.db.model_base import NAMING_CONVENTION, Base
 
 _CAST = re.compile(r"::(character varying|\w+)")  # PostgreSQL adds them to the expressions that it stores
 
+# A file has one size of integer. On a server these columns have 32 bits until the revision that adds the given table.
+_WIDENED_WITH = {("scale_line", "from_headcount"): "turnover", ("scale_line", "to_headcount"): "turnover"}
 
-def build_portable_schema(tables: Iterable[Table], dialect: Dialect) -> MetaData:
+
+def build_portable_schema(tables: Collection[Table], dialect: Dialect) -> MetaData:
     """Declare reflected tables again, without what only their ``dialect`` understands. Import the models first."""
     metadata = MetaData(naming_convention=NAMING_CONVENTION)
+    names = {table.name for table in tables}
+    narrow = {key for key, later_table in _WIDENED_WITH.items() if later_table not in names}
     for table in tables:
         columns = [
             Column(
                 column.name,
-                _choose_type(column, dialect),
+                Integer() if (table.name, column.name) in narrow else _choose_type(column, dialect),
                 nullable=column.nullable,
                 server_default=_convert_default(column),
             )

@@ -118,7 +118,7 @@ class Year:
         self.tax_receipt_ids = []
         for party_id in party_ids:
             is_to_erase = party_id == self.people["erased"]  # a debt would forbid it
-            amount = Decimal(300 if is_to_erase else 100)
+            amount = Decimal(299 if is_to_erase else 100)
             app.dues.record_payment(RecordPayment(party_id=party_id, amount=amount, paid_on=app.today, is_another=True))
             self.tax_receipt_ids.append(gifts.issue(app, gifts.give(app, "50", party_id=party_id, is_another=True)))
             if not is_to_erase:

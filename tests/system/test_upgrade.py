@@ -30,7 +30,10 @@ def check_same_outputs(run: Run, target: Path | str, name: Demonstration) -> Non
     for command, expected in load_command_outputs(name).items():
         result = run("--db", target, *command.split())
         assert result.code == 0, result.err
-        assert json.loads(result.out) == expected, command
+        output = json.loads(result.out)
+        if isinstance(expected, dict):  # a later version may add keys
+            output = {key: output[key] for key in expected}
+        assert output == expected, command
 
     verification = run("--db", target, "register", "verify")
     assert verification.code == 0, verification.out
