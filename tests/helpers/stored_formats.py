@@ -84,6 +84,10 @@ def find_lost_texts(before: Texts, after: Texts) -> dict[str, list[str]]:
 
     A line may have become part of a longer one. Its copy in a seal does not count, unless it comes from a seal.
     """
+    # Templates are now Markdown, in which a typed sign has a backslash before it.
+    unescaped = {re.sub(r"\\([\W_])", r"\1", line) for line in after.get("customised_template.body", ())}
+    after = {**after, "unescaped templates": unescaped}
+
     former_lines = set().union(*before.values())
     all_lines = set().union(*after.values())
     unsealed_lines = set().union(*(lines for column, lines in after.items() if column not in _SEALED_COLUMNS))
