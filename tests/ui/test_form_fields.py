@@ -14,6 +14,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.name_matching import NameChoice
 from secretariat.features.accounts_tab.ui.receivable_form import ReceivableForm
+from secretariat.features.committees.ui.shared.board_table import BoardTable
 from secretariat.features.dues.ui.payment_side_forms import build_bounce_form, build_cancel_payment_form
 from secretariat.shell.ui.main_window import MainWindow
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -71,6 +72,7 @@ EXPECTED_TENSES = {
     (build_cancel_payment_form, "ended_on"): DateTense.PAST,
     (build_bounce_form, "ended_on"): DateTense.PAST,
     "deposited_on": DateTense.PAST,
+    (BoardTable, "changed_on"): DateTense.EITHER,  # a change may be planned
 }
 
 
@@ -132,7 +134,8 @@ def check_scanned_card(form: FormWidget, form_source: FormBuilder, user: Simulat
 
 def check_date_fields(form: FormWidget, form_source: FormBuilder, this_year: int) -> None:
     """Check that each date field reads a day according to its expected tense, in December of ``this_year``."""
-    for key, field in form.fields.items():
+    for row_key, field in form.fields.items():
+        key = re.sub(r"_(of_)?\d+$", "", row_key)  # a table has the same fields for each person
         for edit in (field.control, *field.control.findChildren(QLineEdit)):
             if not isinstance(edit, DateEdit):
                 continue
