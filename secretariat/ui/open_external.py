@@ -13,6 +13,7 @@ from typing import Any
 from PySide6.QtCore import QDir, QProcess, QUrl
 from PySide6.QtGui import QDesktopServices, QGuiApplication
 
+from secretariat.core.bundled_libraries import hide_bundled_libraries
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
@@ -32,7 +33,8 @@ def open_external_url(url: QUrl, on_failure: Callable[[], Any]) -> bool:
 
     If not, calls ``on_failure``, which should offer a fallback.
     """
-    is_opened = QDesktopServices.openUrl(url)
+    with hide_bundled_libraries():
+        is_opened = QDesktopServices.openUrl(url)
     if not is_opened:
         on_failure()
     return is_opened
@@ -79,7 +81,8 @@ def write_temporary_copy(name: str, content: bytes) -> Path:
 def show_in_folder(file: Path, on_failure: Callable[[], Any]) -> None:
     """Show the folder of a file; Windows also selects the file in it."""
     if sys.platform == "win32" and file.exists():
-        QProcess.startDetached("explorer.exe", ["/select,", QDir.toNativeSeparators(str(file.absolute()))])
+        with hide_bundled_libraries():
+            QProcess.startDetached("explorer.exe", ["/select,", QDir.toNativeSeparators(str(file.absolute()))])
     else:
         open_external_url(QUrl.fromLocalFile(str(file.absolute().parent)), on_failure)
 
