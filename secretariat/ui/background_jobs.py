@@ -60,6 +60,7 @@ class Job(QObject):
         self.title = title
         self.lane = lane
         self.is_awaited = True  # False once its progress is hidden
+        self.closing_warning = ""  # if set, the window shows it and asks before it closes and stops this job
         # Gets the answer to a question that stopped the work, and returns False if the user gives up instead.
         self.obtain_answer: Callable[[ActionQuestion | ChoiceQuestion], bool] | None = None
         self._work: Work | None = work

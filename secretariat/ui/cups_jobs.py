@@ -29,10 +29,12 @@ def skips_alternate_pages(printer: QPrinter) -> bool:
     return _read_options(printer).get("page-set") in ("odd", "even")
 
 
-def discard_job(printer: QPrinter) -> None:
-    """Make the server refuse the job being drawn, which Qt sends even after ``QPrinter.abort``."""
-    if _uses_cups(printer):
-        _write_options(printer, {"copies": "0"})
+def discard_job(printer: QPrinter) -> bool:
+    """Make the server refuse the job being drawn, which Qt sends even after ``QPrinter.abort``. False without CUPS."""
+    if not _uses_cups(printer):
+        return False
+    _write_options(printer, {"copies": "0"})
+    return True
 
 
 def was_job_refused(printer: QPrinter) -> bool:

@@ -1,19 +1,21 @@
-"""Preview and save PDF documents. The preview prints through ``pdf_printing``."""
+"""Preview, save and print PDF documents."""
 
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
+from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from PySide6.QtCore import QObject, QRectF, QSize, QSizeF
-from PySide6.QtGui import QPageLayout, QPageSize, QPainter
+from PySide6.QtCore import QObject, QRectF, QSize, QSizeF, QTimer
+from PySide6.QtGui import QPageLayout, QPageRanges, QPageSize
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QApplication, QWidget
+from shiboken6 import isValid
 
 from secretariat.core.atomic_write import write_atomically
-from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.errors import InfrastructureError, OperationCancelledError, UserError
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
@@ -22,12 +24,12 @@ from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.pdf.front_pages import arrange_two_sided, asks_for_two_sides, prefers_one_sided, read_front_pages
 from secretariat.pdf.page_rasterizer import RenderedPdfPage, render_pdf_page
 from secretariat.ui.actions import act
-from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
-from secretariat.ui.cups_jobs import discard_job, move_page_ranges_to_printer, skips_alternate_pages, was_job_refused
+from secretariat.ui.cups_jobs import move_page_ranges_to_printer, skips_alternate_pages, was_job_refused
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.print_run import PrintRun, SideRefusedError
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
-from secretariat.ui.widgets.pdf_preview import PdfPreview, rendered_page_to_image
+from secretariat.ui.widgets.pdf_preview import PdfPreview
 
 _DPI = 300
 _POINTS_PER_INCH = 72
@@ -43,6 +45,24 @@ class PrintResult(NamedTuple):
 
     page_count: int
     is_complete: bool
+
+
+class PrintingStoppedError(OperationCancelledError):
+    """Raised when the user stops a printing, at ``page``. ``page_count`` pages were printed or will still be."""
+
+    def __init__(self, page: int, page_count: int) -> None:
+        super().__init__()
+        self.page = page
+        self.page_count = page_count
+
+
+class PrintingFailedError(InfrastructureError):
+    """Raised when the system refuses a page. ``remaining_pages`` starts with the front of a sheet."""
+
+    def __init__(self, printed_pages: Sequence[int], remaining_pages: Sequence[int]) -> None:
+        super().__init__(N_("Printing stopped at page {page}."), page=remaining_pages[0])
+        self.printed_pages = printed_pages
+        self.remaining_pages = remaining_pages
 
 
 class PrintPreview(ModalDialog):
@@ -85,16 +105,15 @@ class PrintPreview(ModalDialog):
 
     def print_pages(self) -> None:
         """Ask for a printer and print the PDF. The preview closes once the pages are sent."""
-        job = send_to_printer(
+        send_to_printer(
             self._context,
             self,
             self._content,
             self.preview.page_count,
             title=self.windowTitle(),
             on_done=lambda _result: self.accept(),
+            progress_bar=self.progress,
         )
-        if job is not None:
-            self.progress.follow(job)
 
 
 def save_pdf(context: UiContext, parent: QWidget, file_name: str, content: bytes, *, is_stored: bool = False) -> None:
@@ -179,33 +198,79 @@ def send_to_printer(
     *,
     title: str,
     on_done: Callable[[PrintResult], Any],
-) -> Job | None:
-    """Ask for a printer and print the chosen pages in the background. Return the job, or None if cancelled.
+    progress_bar: JobProgressBar | None = None,
+) -> None:
+    """Ask for a printer and print the chosen pages in the background. After a failure, offer to print the rest.
 
-    ``title`` names the job in the printer's queue.
+    Args:
+        title: Name of the job in the printer's queue.
+        on_done: Called once all the chosen pages are sent, if ``parent`` still exists.
+        progress_bar: The parent's own bar, if it has one.
     """
     printer = choose_printer(context, parent, page_count, _propose_duplex(content, page_count))
     if printer is None:
-        return None
+        return
     printer.setDocName(title)
-    wants_two_sided = printer.duplex() != QPrinter.DuplexMode.DuplexNone
+    # The printing goes on if its dialog is closed, and its end must still be told.
+    window = find_parent_window(parent)
+    printed_pages: set[int] = set()
 
-    def work(progress: Progress) -> PrintResult:
-        return print_pdf(content, printer, progress)
+    def work(progress: Progress) -> PrintResult | PrintingStoppedError | PrintingFailedError:
+        try:
+            return print_pdf(content, printer, progress, printed_pages)
+        except (PrintingStoppedError, PrintingFailedError) as error:
+            return error.with_traceback(None)
 
-    def done(result: PrintResult) -> None:
-        count = result.page_count
-        if wants_two_sided and count > 1 and printer.duplex() == QPrinter.DuplexMode.DuplexNone:
-            text = _(
-                "{count} pages sent to the printer. They print on one side, so that each has its own sheet.",
-                count=count,
-            )
+    def start() -> None:
+        on_end = partial(report, wants_two_sided=printer.duplex() != QPrinter.DuplexMode.DuplexNone)
+        job = act(context, work, lane="files", title=_("Printing"), on_done=on_end, owner=window)
+        job.closing_warning = _("Printing is not finished. If you close now, the remaining pages will not be printed.")
+        if progress_bar is not None and isValid(progress_bar):
+            progress_bar.follow(job)
+
+    def report(outcome: PrintResult | PrintingStoppedError | PrintingFailedError, *, wants_two_sided: bool) -> None:
+        if isinstance(outcome, PrintingFailedError):
+            printed_pages.update(outcome.printed_pages)
+            # Deferred until the job has ended, so that its progress does not stay behind the question.
+            QTimer.singleShot(0, window, partial(resume, outcome))
+        elif isinstance(outcome, PrintingStoppedError):
+            context.notify(_format_stop(outcome), kind="warning" if outcome.page_count else "done")
         else:
-            text = ngettext("{count} page sent to the printer", "{count} pages sent to the printer", count)
-        context.notify(text)
-        on_done(result)
+            is_made_one_sided = wants_two_sided and printer.duplex() == QPrinter.DuplexMode.DuplexNone
+            context.notify(_format_sent_pages(outcome.page_count, is_made_one_sided=is_made_one_sided))
+            if isValid(parent):
+                on_done(outcome)
 
-    return act(context, work, lane="files", title=_("Printing"), on_done=done, owner=parent)
+    def resume(failure: PrintingFailedError) -> None:
+        front = QApplication.activeModalWidget() or window
+        advice = _("Check the printer and the last page that came out. You can then resume from this page or another.")
+        if not context.ask(front, str(failure), advice, verb=_("Resume printing…"), is_final=False):
+            return
+        printer.setPageRanges(QPageRanges.fromString(",".join(map(str, failure.remaining_pages))))
+        printer.setPrintRange(QPrinter.PrintRange.PageRange)
+        if _run_print_dialog(context, front, printer, max(page_count, *failure.remaining_pages)):
+            start()
+
+    start()
+
+
+def _format_sent_pages(count: int, *, is_made_one_sided: bool) -> str:
+    if is_made_one_sided and count > 1:
+        return _(
+            "{count} pages sent to the printer. They print on one side, so that each has its own sheet.", count=count
+        )
+    return ngettext("{count} page sent to the printer", "{count} pages sent to the printer", count)
+
+
+def _format_stop(stop: PrintingStoppedError) -> str:
+    if not stop.page_count:
+        return _("Printing was cancelled.")
+    return ngettext(
+        "Printing stopped at page {page}. The printer has already received {count} page, and will print it.",
+        "Printing stopped at page {page}. The printer has already received {count} pages, and will print them.",
+        stop.page_count,
+        page=stop.page,
+    )
 
 
 def _propose_duplex(content: bytes, page_count: int) -> QPrinter.DuplexMode | None:
@@ -231,28 +296,37 @@ def choose_printer(
         printer.setPrinterName(last)
     if duplex is not None:
         printer.setDuplex(duplex)
+    return printer if _run_print_dialog(context, parent, printer, page_count) else None
 
+
+def _run_print_dialog(context: UiContext, parent: QWidget, printer: QPrinter, page_count: int) -> bool:
+    """Let the user change the printer's settings, remember the printer, and return whether she confirmed."""
     dialog = QPrintDialog(printer, parent)
     dialog.setMinMax(1, max(1, page_count))
     # its file dialog would read nearby files and drop the database locks
     if sys.platform.startswith("linux"):
         dialog.setOption(QPrintDialog.PrintDialogOption.PrintToFile, False)
     if dialog.exec() != QPrintDialog.DialogCode.Accepted:
-        return None
+        return False
     move_page_ranges_to_printer(printer)
 
     if context.settings is not None and printer.printerName():
         context.settings.last_printer = printer.printerName()
         context.settings.save()
-    return printer
+    return True
 
 
-def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> PrintResult:
+def print_pdf(
+    content: bytes, printer: QPrinter, progress: Progress, printed_pages: Collection[int] = ()
+) -> PrintResult:
     """Print the pages chosen in the print dialog. Runs away from the GUI thread.
 
     Each page gets its own paper size and orientation. It is shrunk only if the printer cannot provide that size.
     A page that the PDF lists as a front is never printed on a back, whatever was chosen.
-    Raises ``UserError`` for a damaged page, and ``InfrastructureError`` if the printer refuses the job.
+    ``printed_pages`` came out before a failure, and count towards a complete document.
+
+    Raises ``UserError`` for a damaged page, ``InfrastructureError`` if the printer refuses the job, and
+    ``PrintingFailedError`` or ``PrintingStoppedError`` if it ends half-way.
     """
     chosen_size = printer.pageLayout().pageSize()
     supported_sizes = QPrinterInfo(printer).supportedPageSizes()
@@ -278,38 +352,45 @@ def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> PrintRes
     # A thumbnail is enough to learn the page count. An unreadable file is reported as a damaged first page.
     page_count = render_pdf_page(content, (printer.fromPage() or 1) - 1, (1, 1), progress).page_count or 1
     numbers = _list_chosen_pages(printer, page_count)
-    sides = _set_up_sides(printer, numbers, read_front_pages(content, page_count))
+    front_pages = read_front_pages(content, page_count)
+    sides = _set_up_sides(printer, numbers, front_pages)
 
-    page = render_print_page(numbers[0])
     printer.setFullPage(True)
-    set_paper(*page.points)
-    painter = QPainter()
-    if not painter.begin(printer):
-        raise InfrastructureError(_NO_ANSWER)
-    # JPEG would surround black letters with grey dots.
-    painter.setRenderHint(QPainter.RenderHint.LosslessImageRendering)
-
+    run = PrintRun(printer, progress, len(sides))
     try:
         for index, number in enumerate(sides):
             progress.update(index, len(sides))
             if number is None:
-                printer.newPage()
+                run.start_side(starts_document=False)
                 continue
-            if index:
-                page = render_print_page(number)
-                set_paper(*page.points)
-                printer.newPage()
-            painter.drawImage(_fit_to_paper(printer, *page.points), rendered_page_to_image(page))
+            page = render_print_page(number)
+            set_paper(*page.points)
+            run.start_side(starts_document=number in front_pages)
+            run.draw(page, _fit_to_paper(printer, *page.points))
+        run.finish()
+    except OperationCancelledError:
+        side_count = run.abandon()
+        _whole_sheets, remaining_pages = _split_at_sheet(printer, sides, side_count)
+        raise PrintingStoppedError(remaining_pages[0], sum(map(bool, sides[:side_count]))) from None
+    except SideRefusedError as error:
+        if not run.has_started:
+            raise InfrastructureError(_NO_ANSWER) from error
+        raise PrintingFailedError(*_split_at_sheet(printer, sides, run.abandon())) from error
     except Exception:
-        printer.abort()
-        discard_job(printer)
+        run.abandon()
         raise
-    finally:
-        painter.end()
 
     if printer.printerState() == QPrinter.PrinterState.Error or was_job_refused(printer):
         raise InfrastructureError(_NO_ANSWER)
-    return PrintResult(len(numbers), is_complete=len(numbers) == page_count and not skips_alternate_pages(printer))
+    is_complete = len({*numbers, *printed_pages}) == page_count and not skips_alternate_pages(printer)
+    return PrintResult(len(numbers), is_complete)
+
+
+def _split_at_sheet(printer: QPrinter, sides: Sequence[int | None], side_count: int) -> tuple[list[int], list[int]]:
+    """Return the pages of the sheets that the first sides fill, then the other pages."""
+    if printer.duplex() != QPrinter.DuplexMode.DuplexNone:
+        side_count -= side_count % 2
+    return list(filter(None, sides[:side_count])), list(filter(None, sides[side_count:]))
 
 
 def _list_chosen_pages(printer: QPrinter, page_count: int) -> list[int]:
@@ -349,8 +430,8 @@ def _fit_to_paper(printer: QPrinter, width: float, height: float) -> QRectF:
 
 
 def _write(content: bytes, target: Path) -> None:
-    with write_atomically(target) as partial:
-        partial.write_bytes(content)
+    with write_atomically(target) as partial_file:
+        partial_file.write_bytes(content)
 
 
 def _read(path: Path) -> bytes:

@@ -685,12 +685,20 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             return
 
         event.ignore()
+        if not self._confirm_stopping_jobs():
+            return
         self._begin_closing()
         if self.context.app is None:
             self.context.runner.close()
             event.accept()  # nothing to wait for, and Qt ignores close() inside closeEvent
         else:
             self.opening.close_current(then=self.close, failed=self._stay_open)
+
+    def _confirm_stopping_jobs(self) -> bool:
+        warning = next((job.closing_warning for job in self.context.runner.jobs() if job.closing_warning), "")
+        return not warning or self.context.ask(
+            self, _("Close Secrétariat?"), warning, verb=_("Close anyway"), safe=_("Go back")
+        )
 
     def _close_for_shutdown(self) -> None:
         """Close the association now: when Windows shuts down, Qt sends no close event, and the process then ends."""
