@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from pathlib import Path
-from typing import cast
+from typing import Any, cast
 
-from odfdo import Cell, Column, ConfigItem, Document, Paragraph, Row, Style, Table, XmlPart
+from lxml import etree
+from odfdo import Column, ConfigItem, Document, Style, Table, XmlPart
 
 from secretariat.formats.worksheet_limits import (
     Value,
@@ -19,6 +21,12 @@ from secretariat.formats.worksheet_limits import (
 )
 
 _CM_PER_CHARACTER = 0.2
+
+_OFFICE = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
+_TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
+_TEXT = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
+# Readers drop the spaces at both ends of a paragraph, and those after a first, unless they are elements.
+_COLLAPSED_SPACES = re.compile(r"(^ +| +$|(?<= ) +)")
 
 _DAY = (
     '<number:day number:style="long"/><number:text>/</number:text><number:month number:style="long"/>'
@@ -57,7 +65,6 @@ def write_ods(
     document = Document("spreadsheet")
     _add_cell_styles(document)
 
-    # Attached while empty: moving a filled table into the document takes a time quadratic in its cells.
     table = Table(clean_worksheet_name(title))
     document.body.clear()
     document.body.append(table)
@@ -66,11 +73,10 @@ def write_ods(
         style = Style("table-column", name=f"column{number}", width=f"{width * _CM_PER_CHARACTER:.2f}cm")
         table.append_column(Column(style=document.insert_style(style, automatic=True)))
 
-    table_rows = [_build_row(_build_text_cell(header, "header") for header in headers)]
-    for line, row in enumerate(rows, start=1):
-        check_row_number(line)
-        table_rows.append(_build_row(map(_build_cell, row)))
-    table.extend_rows(table_rows)
+    # odfdo's own cells are far too slow for a long list, so the rows go straight into the tree.
+    content = etree.fromstring(document.content.serialize())
+    _add_rows(content.find(f".//{_TABLE}table"), headers, rows)
+    document.set_part("content", etree.tostring(content, encoding="UTF-8", xml_declaration=True))
 
     _freeze_header_row(document, clean_worksheet_name(title))
     document.save(partial)
@@ -85,33 +91,47 @@ def _add_cell_styles(document: Document) -> None:
         document.insert_style(style, automatic=True)
 
 
-def _build_row(cells: Iterable[Cell]) -> Row:
-    row = Row()
-    row.extend_cells(list(cells))
-    return row
+def _add_rows(table: Any, headers: Sequence[str], rows: Iterable[Sequence[Value]]) -> None:
+    header_row = etree.SubElement(table, f"{_TABLE}table-row")
+    for header in headers:
+        _add_cell(header_row, header).set(f"{_TABLE}style-name", "header")
+
+    for line, values in enumerate(rows, start=1):
+        check_row_number(line)
+        row = etree.SubElement(table, f"{_TABLE}table-row")
+        for value in values:
+            _add_cell(row, value)
 
 
-def _build_cell(value: Value) -> Cell:
+def _add_cell(row: Any, value: Value) -> Any:
+    """Add a cell and return it. No spreadsheet reads a text as a number or a formula."""
+    cell = etree.SubElement(row, f"{_TABLE}table-cell")
     if value is None or value == "":
-        return Cell()
+        return cell
 
-    text = format_cell_text(value)
     if isinstance(value, (bool, str)) or not is_representable(value):
-        return _build_text_cell(text)
-    if isinstance(value, datetime):
-        return Cell(value.replace(microsecond=0, tzinfo=None), text, style="moment")
-    if isinstance(value, date):
-        return Cell(value, text, style="day")
-    return Cell(value, text, style="integer" if isinstance(value, int) else "decimal")
+        cell.set(f"{_OFFICE}value-type", "string")
+    elif isinstance(value, date):
+        stored = value.replace(microsecond=0, tzinfo=None) if isinstance(value, datetime) else value
+        cell.set(f"{_OFFICE}value-type", "date")
+        cell.set(f"{_OFFICE}date-value", stored.isoformat())
+        cell.set(f"{_TABLE}style-name", "moment" if isinstance(value, datetime) else "day")
+    else:
+        cell.set(f"{_OFFICE}value-type", "float")
+        cell.set(f"{_OFFICE}value", str(value))
+        cell.set(f"{_TABLE}style-name", "integer" if isinstance(value, int) else "decimal")
 
-
-def _build_text_cell(text: str, style: str | None = None) -> Cell:
-    """Build a cell that no spreadsheet reads as a number or a formula, with one paragraph for each line."""
-    cell = Cell(style=style)
-    cell.set_attribute("office:value-type", "string")
     # Readers ignore <text:tab/>, so a tab becomes a space.
-    cell.extend([Paragraph(line) for line in text.replace("\t", " ").split("\n")])
+    for line in format_cell_text(value).replace("\t", " ").split("\n"):
+        _add_paragraph(cell, line)
     return cell
+
+
+def _add_paragraph(cell: Any, line: str) -> None:
+    paragraph = etree.SubElement(cell, f"{_TEXT}p")
+    paragraph.text, *parts = _COLLAPSED_SPACES.split(line)
+    for spaces, text in zip(parts[::2], parts[1::2], strict=True):
+        etree.SubElement(paragraph, f"{_TEXT}s", {f"{_TEXT}c": str(len(spaces))}).tail = text
 
 
 def _freeze_header_row(document: Document, sheet_name: str) -> None:

@@ -22,6 +22,7 @@ import secretariat.formats.eml_reader
 import secretariat.formats.facturx_xml_writer
 import secretariat.formats.html_table_reader
 import secretariat.formats.markup_table_reader
+import secretariat.formats.ods_writer
 import secretariat.formats.pasted_rich_text
 import secretariat.formats.statements.camt
 import secretariat.formats.table_reader
@@ -132,6 +133,7 @@ EXEMPT_MODULES = {
     secretariat.pdf.enclosures: "counts and joins, without reading them, pages written here or by the sandbox",
     secretariat.pdf.picture_page: "pictures drawn anew by the sandbox",
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
+    secretariat.formats.ods_writer: "writes a workbook from the library's own template",
     secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
     secretariat.shell.selftest: "PDFs written here",
     secretariat.ui.theme: "the program's own fonts",

@@ -102,6 +102,15 @@ def test_ods_keeps_texts_as_texts_and_formats_dates_and_amounts(tmp_path: Path) 
         assert document.content.get_element(f'//{tag}[@style:name="{name}"]') is not None
 
 
+def test_ods_keeps_the_spaces_and_the_lines_of_a_text(tmp_path: Path) -> None:
+    from python_calamine import CalamineWorkbook
+
+    texts = ["a  b   c", "un \n\n deux", "<a> & b"]
+    target = tmp_path / "liste.ods"
+    write_table(target, list("ABC"), [texts])
+    assert CalamineWorkbook.from_path(target).get_sheet_by_index(0).to_python()[1] == texts
+
+
 def test_a_date_with_an_hour_is_kept(tmp_path: Path) -> None:
     for extension in (".xlsx", ".ods"):
         target = tmp_path / f"liste{extension}"
