@@ -112,7 +112,7 @@ def test_places_paid_by_a_memo_owe_the_same(cluster: Application) -> None:
     assert read_place(cluster, PAID_BY_CORRECTED_MEMO) == (25, 0)
     assert read_place(cluster, REFUNDED) == (15, 10)
     with cluster.store.read() as unit:
-        assert load_event_money(unit.session, EVENT).received == 65
+        assert load_event_money(unit.session, EVENT)[EVENT].received == 65
 
 
 def test_only_the_memos_that_had_an_account_are_in_the_balances(cluster: Application, tmp_path: Path) -> None:

@@ -12,7 +12,7 @@ from secretariat.features.association.export_archive import FULL_EXPORT, ExportA
 from secretariat.features.events import FEATURE
 from secretariat.features.events.documents.event_phrases import format_event_venue
 from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance
-from secretariat.features.events.queries.events import load_event_detail
+from secretariat.features.events.queries.events import load_all_event_details
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import EventState
 
@@ -25,10 +25,8 @@ _UNUSUAL_STATES = {
 
 @FULL_EXPORT.implement(FEATURE)
 def _export_events(archive: ExportArchive) -> None:
-    events = {}
-    for event_id in archive.session.scalars(select(Event.id).order_by(Event.starts_at, Event.id)):
-        archive.report_progress(_("Events"))
-        events[event_id] = load_event_detail(archive.session, event_id, now=archive.now)
+    archive.report_progress(_("Events"))
+    events = {event.row.id: event for event in load_all_event_details(archive.session, now=archive.now)}
 
     # An event's hours are those of its own time zone.
     archive.add_rows(

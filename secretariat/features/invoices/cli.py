@@ -85,7 +85,8 @@ def issue_invoices(context: CommandContext, arguments: Namespace) -> None:
 
     app = context.app
     service = _get_service(app)
-    due_ids = tuple((service.find_debt(text) or find_due_by_reference(app, text)).id for text in arguments.references)
+    references = zip(arguments.references, service.find_receivable_ids(arguments.references), strict=True)
+    due_ids = tuple(id_ or find_due_by_reference(app, text).id for text, id_ in references)
 
     debts = service.debts(due_ids)
     book = service.invoices()
@@ -115,8 +116,8 @@ def lower_invoice(context: CommandContext, arguments: Namespace) -> None:
     """Lower an invoice by a sum or by one of its places."""
     app = context.app
     service = _get_service(app)
-    place = service.find_debt(arguments.place) if arguments.place else None
-    if arguments.place and place is None:
+    place_id = service.find_receivable_ids([arguments.place])[0] if arguments.place else None
+    if arguments.place and place_id is None:
         raise NotFoundError(N_("This place is not on the invoice {number}."), number=arguments.number)
 
     currency = get_currency(app.association.detail().currency)
@@ -124,7 +125,7 @@ def lower_invoice(context: CommandContext, arguments: Namespace) -> None:
         id=_find_invoice(app, arguments.number).id,
         reason=arguments.reason,
         amount=parse_amount(arguments.amount, currency) if arguments.amount else None,
-        receivable_id=place.id if place else None,
+        receivable_id=place_id,
     )
     _echo_invoices(app, (service.lower_invoice(command),), arguments)
 

@@ -45,6 +45,7 @@ class InvoiceLetters(LetterCorrespondence):
     invoices: Mapping[int, InvoiceRow]
     debts: Mapping[int, InvoicedDebt]
     letterheads: Mapping[PaperLook, Letterhead]
+    message_ids: Mapping[str, int] = field(default_factory=dict)  # of those that were sent, by invoice number
     credit_notes: Mapping[int, Sequence[InvoiceLetters]] = field(default_factory=dict)
 
     def is_member(self, addressee: Addressee) -> bool:

@@ -14,7 +14,7 @@ def _export_invoices(archive: ExportArchive) -> None:
     folder = _("Invoices")
     invoices = load_invoice_book(archive.session).rows
     # The list of invoices, with its totals, is exported with each year's accounts.
-    service = InvoicesService(archive.store)
+    writers = InvoicesService(archive.store).list_copy_writers(invoices)
     for invoice in invoices:
-        write = partial(service.write_invoice, invoice.id, progress=archive.progress)
+        write = partial(writers[invoice.id], progress=archive.progress)
         archive.add_document((folder, f"{invoice.number} {invoice.name}.pdf"), write)

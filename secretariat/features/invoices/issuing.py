@@ -2,22 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.postal_addresses import PostalAddress
+from secretariat.core.structs import Struct
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import (
     load_association,
-    load_today,
 )
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.invoices.commands import IssueInvoices, SaveDebtor
-from secretariat.features.invoices.lines import build_debt_line, list_due_lines, remove_tax
+from secretariat.features.invoices.lines import (
+    BilledEnrolments,
+    build_debt_line,
+    list_due_lines,
+    load_added_taxes,
+    load_billed_enrolments,
+    remove_tax,
+)
 from secretariat.features.invoices.parties import build_party_lines, build_traders
 from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.invoices.rules import (
@@ -33,6 +46,7 @@ from secretariat.features.ledger.models import (
     Receivable,
 )
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Party
@@ -44,6 +58,34 @@ from secretariat.features.members.rules.members import PartyKind
 
 class CannotInvoiceError(UserError):
     """Raised when mandatory invoice data is missing or there is nothing to invoice."""
+
+
+class BilledRecords(Struct, frozen=True, kw_only=True):
+    """What the invoices of some debts need, by receivable id; ``parties`` is by party id."""
+
+    receivables: Mapping[int, Receivable]
+    parties: Mapping[int, Party]
+    invoices: Mapping[int, Sequence[InvoiceRow]]
+    enrolments: Mapping[int | None, BilledEnrolments]
+    added_taxes: Mapping[int, Decimal]
+
+
+def load_billed_records(session: Session, debts: Sequence[InvoicedDebt]) -> BilledRecords:
+    """Load in a few statements what ``issue_invoice`` needs for all these debts."""
+    ids = [debt.id for debt in debts]
+    party_ids = {debt.party_id for debt in debts}
+    invoices = defaultdict(list)
+    for invoice in load_invoice_rows(session, receivable_ids=ids):
+        for receivable_id in invoice.receivable_ids:
+            invoices[receivable_id].append(invoice)
+
+    return BilledRecords(
+        receivables={row.id: row for row in session.scalars(select(Receivable).where(Receivable.id.in_(ids)))},
+        parties={row.id: row for row in session.scalars(select(Party).where(Party.id.in_(party_ids)))},
+        invoices=invoices,
+        enrolments=load_billed_enrolments(session, ids),
+        added_taxes=load_added_taxes(session, ids),
+    )
 
 
 def save_debtor(unit: WriteUnit, debt: InvoicedDebt, command: SaveDebtor) -> int:
@@ -82,6 +124,8 @@ def issue_invoice(
     debts: Sequence[InvoicedDebt],
     due: DueRow | None,
     reader: MemberAddressee | None,
+    records: BilledRecords,
+    today: date,
 ) -> Invoice:
     """Issue one invoice for a due, a sale, or the places of one debtor at one event.
 
@@ -99,19 +143,22 @@ def issue_invoice(
             N_("The invoice must show the address of {name}. Complete the record first."), name=debt.name
         )
 
-    today = load_today(unit)
-    lines = list_due_lines(unit.session, due) if due else [build_debt_line(unit.session, part) for part in debts]
+    if due:
+        lines = list_due_lines(due, records.enrolments[due.id])
+    else:
+        lines = [build_debt_line(part, records.added_taxes.get(part.id, ZERO)) for part in debts]
     is_typed_net = all(part.taxation is command.taxation for part in debts)
     net_lines = remove_tax(lines, debt.amount, command.taxation, association.currency, is_typed_net=is_typed_net)
     nets = [line.amount for line in net_lines]
 
-    party = unit.get(Party, reader.party_id)
+    party = records.parties[reader.party_id]
     # The law asks for a company's head office, wherever its invoices are posted.
     address = reader.address
     if reader.is_organisation and party.city:
         address = copy_fields(PostalAddress, party, defaulted=("attention",))
 
-    earlier = load_invoice_rows(unit.session, receivable_ids=[part.id for part in debts])
+    earlier_by_id = {row.id: row for part in debts for row in records.invoices[part.id]}
+    earlier = [earlier_by_id[id_] for id_ in sorted(earlier_by_id)]
     particulars = {
         "name": party.name,
         "parties": build_party_lines(association, command.taxation, party, address),
@@ -148,5 +195,5 @@ def issue_invoice(
     item_nets = [invoice.net] if due else nets
     for part, net in zip(debts, item_nets, strict=True):
         unit.add(InvoiceItem(invoice_id=invoice.id, receivable_id=part.id, net=net, tax=part.amount - net))
-        unit.touch(unit.get(Receivable, part.id))  # prevents undoing earlier changes to the debt
+        unit.touch(records.receivables[part.id])  # prevents undoing earlier changes to the debt
     return invoice

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Collection, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -67,25 +68,57 @@ def _sum_typed_nets(line: InvoiceLineDraft, taxation: Taxation, currency: str) -
     return sum((taxation.remove_tax(price, get_currency(currency)) for price in prices), ZERO)
 
 
-def build_debt_line(session: Session, debt: InvoicedDebt) -> InvoiceLineDraft:
-    """Build the text and the amount of the line for a place or a sale, without any tax that was added to it."""
-    added_tax = select(func.sum(ReceivableAdjustment.amount, type_=Cents))
-    added_tax = added_tax.filter_by(receivable_id=debt.id, kind=AdjustmentKind.VAT)
+class BilledEnrolments(NamedTuple):
+    """The enrolments of one due, with the name and the price of each activity that they hold."""
 
+    enrolments: list[Enrolment]
+    activity_names: dict[int, str]  # by activity id, in their order
+    activity_prices: list[Decimal]
+
+
+def load_billed_enrolments(session: Session, due_ids: Collection[int]) -> dict[int | None, BilledEnrolments]:
+    """Load the enrolments of dues by due id. Any other id gives none."""
+    by_due: dict[int | None, BilledEnrolments] = defaultdict(lambda: BilledEnrolments([], {}, []))
+    of_dues = Enrolment.due_id.in_(due_ids)
+    for enrolment in session.scalars(select(Enrolment).where(of_dues)):
+        by_due[enrolment.due_id].enrolments.append(enrolment)
+
+    activities = (
+        select(Enrolment.due_id, Activity.id, Activity.name, EnrolmentActivity.amount)
+        .join_from(EnrolmentActivity, Enrolment)
+        .join(Activity, Activity.id == EnrolmentActivity.activity_id)
+        .where(of_dues)
+    )
+    for due_id, activity_id, name, price in session.execute(activities.order_by(Activity.position, Activity.id)):
+        by_due[due_id].activity_names[activity_id] = name
+        by_due[due_id].activity_prices.append(price)
+    return by_due
+
+
+def load_added_taxes(session: Session, receivable_ids: Collection[int]) -> dict[int, Decimal]:
+    """Load by receivable id the tax that was added to a price, where there is any."""
+    receivable_id = ReceivableAdjustment.receivable_id
+    query = select(receivable_id, func.sum(ReceivableAdjustment.amount, type_=Cents)).group_by(receivable_id)
+    query = query.where(receivable_id.in_(receivable_ids), ReceivableAdjustment.kind == AdjustmentKind.VAT)
+    return dict(session.execute(query).all())
+
+
+def build_debt_line(debt: InvoicedDebt, added_tax: Decimal) -> InvoiceLineDraft:
+    """Build the text and the amount of the line for a place or a sale, without any tax that was added to it."""
     dates = format_date(debt.starts_on)
     if debt.ends_on > debt.starts_on:
         dates = _("from {first} to {last}", first=dates, last=format_date(debt.ends_on))
     text = f"{debt.description}, {dates} ({debt.reference})"
-    return InvoiceLineDraft(text, debt.amount - (session.scalar(added_tax) or ZERO))
+    return InvoiceLineDraft(text, debt.amount - added_tax)
 
 
-def list_due_lines(session: Session, due: DueRow) -> list[InvoiceLineDraft]:
+def list_due_lines(due: DueRow, billed: BilledEnrolments) -> list[InvoiceLineDraft]:
     """List the text and the amount of each line for a due, without any tax that was added to it."""
     # What the enrolments have changed since the call is part of the price, as if they had been right from the start.
     changes = [line for line in due.lines if line.kind is not AdjustmentKind.VAT and not line.is_automatic]
 
     # The reduction of a scale keeps its own line, as long as it is that of today's price.
-    details = _describe_enrolments(session, due)
+    details = _describe_enrolments(due, billed)
     automatic = [line for line in due.lines if line.kind is not AdjustmentKind.VAT and line.is_automatic]
     if due.reduction and not details and len(automatic) == 1:
         changes = [*automatic, *changes]
@@ -96,19 +129,17 @@ def list_due_lines(session: Session, due: DueRow) -> list[InvoiceLineDraft]:
         "Dues {year}, {period} ({reference})", year=due.label, period=format_due_period(due), reference=due.reference
     )
 
-    activity_prices = select(EnrolmentActivity.amount).join(Enrolment).where(Enrolment.due_id == due.id)
-    lines = [InvoiceLineDraft(" – ".join((title, *details)), price, session.scalars(activity_prices).all())]
+    lines = [InvoiceLineDraft(" – ".join((title, *details)), price, billed.activity_prices)]
     for change in changes:
         label = _(_LINE_LABELS[change.kind])
         lines.append(InvoiceLineDraft(f"{label} – {change.reason}" if change.reason else label, change.amount))
     return lines
 
 
-def _describe_enrolments(session: Session, due: DueRow) -> list[str]:
+def _describe_enrolments(due: DueRow, billed: BilledEnrolments) -> list[str]:
     """Name a due's activities and say if it is reduced; empty if its members have no activity or discount."""
-    enrolments = session.scalars(select(Enrolment).where(Enrolment.due_id == due.id)).all()
-    taken = select(EnrolmentActivity.activity_id).join(Enrolment).where(Enrolment.due_id == due.id)
-    names = session.scalars(select(Activity.name).where(Activity.id.in_(taken)).order_by(Activity.position)).all()
+    enrolments = billed.enrolments
+    names = list(billed.activity_names.values())
 
     details = []
     if names:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import ColumnElement, select
@@ -146,11 +147,10 @@ def _find_party_id(session: Session, name: str) -> int | None:
     return ids[0] if name and len(ids) == 1 else None
 
 
-def load_non_member(session: Session, debt: InvoicedDebt) -> DebtorDetails | None:
-    """Load what is known of a debtor who is not in the directory; None for one who is."""
-    if debt.party_id is None:
-        return DebtorDetails()
-    if session.scalar(select(Membership.id).filter_by(party_id=debt.party_id).limit(1)):
-        return None
-    party = session.get_one(Party, debt.party_id)
-    return copy_fields(DebtorDetails, party, country="" if party.country == "FR" else party.country)
+def add_non_members(session: Session, debts: Sequence[InvoicedDebt]) -> list[InvoicedDebt]:
+    """Return the debts with what is known of each debtor who is not in the directory."""
+    is_member = select(Membership.id).where(Membership.party_id == Party.id).exists()
+    details: dict[int | None, DebtorDetails] = {None: DebtorDetails()}
+    for party in session.scalars(select(Party).where(Party.id.in_({debt.party_id for debt in debts}), ~is_member)):
+        details[party.id] = copy_fields(DebtorDetails, party, country="" if party.country == "FR" else party.country)
+    return [replace(debt, non_member=details.get(debt.party_id)) for debt in debts]

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections import Counter, defaultdict
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import replace
+from functools import cache, partial
 from pathlib import Path
 
 from sqlalchemy import select
@@ -25,13 +27,13 @@ from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, LowerInvoice
 from secretariat.features.invoices.crediting import end_debt, load_active_invoice, lower_invoice
 from secretariat.features.invoices.documents import CREDIT_NOTES_KEY, InvoiceLetters
-from secretariat.features.invoices.issuing import check_seller, issue_invoice, save_debtor
+from secretariat.features.invoices.issuing import check_seller, issue_invoice, load_billed_records, save_debtor
 from secretariat.features.invoices.queries import (
+    add_non_members,
     load_debts,
     load_debts_by_invoice,
     load_debts_to_invoice,
     load_invoice_book,
-    load_non_member,
     match_with_other_places,
 )
 from secretariat.features.invoices.rows import InvoicedDebt, ListedInvoice
@@ -89,8 +91,7 @@ class InvoicesService(LetterServiceBase):
     def debts(self, receivable_ids: Collection[int]) -> list[InvoicedDebt]:
         """Return the present state of receivables, in order of reference."""
         with self._store.read() as unit:
-            debts = load_debts(unit.session, Receivable.id.in_(receivable_ids))
-            return [replace(debt, non_member=load_non_member(unit.session, debt)) for debt in debts]
+            return add_non_members(unit.session, load_debts(unit.session, Receivable.id.in_(receivable_ids)))
 
     def debts_to_invoice(self, receivable_ids: Collection[int]) -> list[InvoicedDebt]:
         """Return the debts that invoicing some receivables would cover, in order of reference."""
@@ -98,10 +99,12 @@ class InvoicesService(LetterServiceBase):
             debts = load_debts_to_invoice(unit.session, receivable_ids)
         return self.debts([debt.id for debt in debts])
 
-    def find_debt(self, reference: str) -> InvoicedDebt | None:
-        """Return the receivable with a reference, such as « BIL-2027-0012 »."""
+    def find_receivable_ids(self, references: Iterable[str]) -> list[int | None]:
+        """Return the id of the receivable with each reference, or None."""
+        references = [reference.strip().upper() for reference in references]
         with self._store.read() as unit:
-            return next(iter(load_debts(unit.session, Receivable.reference == reference.strip().upper())), None)
+            query = select(Receivable.reference, Receivable.id).where(Receivable.reference.in_(references))
+            return list(map(dict(unit.session.execute(query).all()).get, references))
 
     def issue_invoices(self, command: IssueInvoices) -> tuple[int, ...]:
         """Invoice receivables with today's date, all or none, and return the invoice ids.
@@ -128,11 +131,13 @@ class InvoicesService(LetterServiceBase):
             dues = {due.id: due for due in queries.load_due_rows(session, today, Due.id.in_(command.due_ids))}
             party_ids = {debt.party_id for debt in debts if debt.party_id is not None}
             people = load_addressees(session, today, DUES_RECIPIENT_ROLES, party_ids, with_non_members=True)
+            records = load_billed_records(session, debts)
             invoices = []
             for group in group_by_invoice(debts):
                 first = group[0]
                 reader = None if first.party_id is None else people.get(first.party_id)
-                invoices.append(issue_invoice(unit, command, association, group, dues.get(first.id), reader))
+                due = dues.get(first.id)
+                invoices.append(issue_invoice(unit, command, association, group, due, reader, records, today))
 
             if len(invoices) == 1:
                 unit.label(N_("Invoice {number} issued to {name}"), number=invoices[0].number, name=debts[0].name)
@@ -232,23 +237,54 @@ class InvoicesService(LetterServiceBase):
                 invoices=by_party,
                 letterheads={look: load_kept_letterhead(session, look) for look in {row.look for row in rows}},
                 debts={party_id: debts[row.id] for party_id, row in by_party.items()},
+                message_ids={number: message.id for number, message in sent.items()},
                 addressees=tuple(map(to_addressee, people)),
             )
 
-    @document_language()
     def write_invoice(self, invoice_id: int, target: Path, progress: Progress, *, is_updated: bool = False) -> None:
         """Write a copy of an invoice: the PDF that was sent, or else one showing the payments at issue.
 
         ``is_updated`` shows today's payments instead. A cancelled invoice is always marked as such. Raises
         ``NotFoundError`` if the invoice does not exist.
         """
-        letters = self._prepare_letters((invoice_id,))
-        ((party_id, invoice),) = letters.invoices.items()
+        get_letters = partial(self._prepare_letters, (invoice_id,))
+        self._write_copy(get_letters, invoice_id, target, progress, is_updated=is_updated)
+
+    def list_copy_writers(self, invoices: Iterable[InvoiceRow]) -> dict[int, partial[None]]:
+        """Return by id ``write_invoice`` without its first argument, from letters that many invoices share."""
+        # Letters hold one kind of document, and one for each party. A lost logo must fail only those that show it.
+        earlier_counts = Counter[tuple[str, int]]()
+        batches = defaultdict(list)
+        for invoice in invoices:
+            kind = get_template(invoice).name
+            batches[kind, invoice.look, earlier_counts[kind, invoice.party_id]].append(invoice.id)
+            earlier_counts[kind, invoice.party_id] += 1
+
+        writers: dict[int, partial[None]] = {}
+        for ids in batches.values():
+            get_letters = cache(partial(self._prepare_letters, ids))
+            writers |= {id_: partial(self._write_copy, get_letters, id_) for id_ in ids}
+        return writers
+
+    @document_language()
+    def _write_copy(
+        self,
+        get_letters: Callable[[], InvoiceLetters],
+        invoice_id: int,
+        target: Path,
+        progress: Progress,
+        *,
+        is_updated: bool = False,
+    ) -> None:
+        letters = get_letters()
+        invoice = next(row for row in letters.invoices.values() if row.id == invoice_id)
+        party_id = invoice.party_id
 
         if not (is_updated or invoice.cancelled_by):
-            sent_copy = self._load_sent_copy(invoice.number)
-            if sent_copy is not None:
-                write_untrusted_file(target, sent_copy)
+            message_id = letters.message_ids.get(invoice.number)
+            sent_copy = message_id and self._store.query(load_personal_document, message_id)
+            if sent_copy:
+                write_untrusted_file(target, sent_copy.content)
                 return
 
             if invoice.received is not None:
@@ -257,11 +293,4 @@ class InvoicesService(LetterServiceBase):
                 as_issued = replace(invoice, lowered_by=())
                 letters = replace(letters, invoices={party_id: as_issued}, debts={party_id: at_issue})
 
-        letters.write_pages(target, letters.addressees, (), progress)
-
-    def _load_sent_copy(self, number: str) -> bytes | None:
-        """Load the PDF of an invoice as it was sent, or None if there is none."""
-        with self._store.read() as unit:
-            message = load_messages_by_document(unit.session, (number,), self._today(unit)).get(number)
-            document = load_personal_document(unit.session, message.id) if message else None
-        return None if document is None else document.content
+        letters.write_pages(target, [entry for entry in letters.addressees if entry.party_id == party_id], (), progress)

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import or_, select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
@@ -21,6 +22,7 @@ from secretariat.features.events.queries.tickets import (
     load_amounts_left,
     load_registration_payments,
     load_settled_amounts,
+    match_event,
 )
 from secretariat.features.events.rows.events import (
     AttendeeCount,
@@ -56,42 +58,45 @@ def load_attendee_counts(session: Session, event_ids: Iterable[int]) -> tuple[At
 
 
 def load_registration_rows(
-    session: Session, event_id: int, *, now: datetime | None = None
+    session: Session, event_id: int | None, *, now: datetime | None = None
 ) -> tuple[RegistrationRow, ...]:
-    """Load an event's registrations, including cancelled ones, sorted by name.
+    """Load the registrations of an event, or of all, including cancelled ones, sorted by name.
 
     ``now`` tells whether the event is over, and so whether its waiting list is owed a refund.
     """
+    of_event = match_event(Registration.event_id, event_id)
     query = (
-        select(
-            Registration, Party.civility, Party.sort_key, Party.mobile, Party.phone, Event.time_zone, Event.starts_at
-        )
+        select(Registration, Event, Party.civility, Party.sort_key, Party.mobile, Party.phone)
+        .select_from(Registration)
         .join(Event, Event.id == Registration.event_id)
         .outerjoin(Party, Party.id == Registration.person_id)
-        .where(Registration.event_id == event_id)
+        .where(of_event)
         .order_by(Registration.folded_name, Registration.id)
     )
     records = session.execute(query).all()
     if not records:
         return ()
 
-    zone = ZoneInfo(records[0].time_zone)
-    numbers = _load_member_numbers(session, event_id, records[0].starts_at.astimezone(zone).date())
+    party_ids_by_day: dict[date, set[int | None]] = defaultdict(set)
+    for row, event, *_person in records:
+        party_ids_by_day[event.first_day] |= {row.organisation_id, row.person_id}
+    numbers_by_day = _load_member_numbers(session, of_event, party_ids_by_day)
 
     # The book is read only if some place has a receivable.
     has_money = any(record.Registration.receivable_id for record in records)
-    of_event = Registration.event_id == event_id
     payments = load_registration_payments(session, of_event) if has_money else {}
     settled = load_settled_amounts(session, event_id) if has_money else {}
     amounts_left = load_amounts_left(session, of_event, now=now) if has_money else {}
-    debtor_names = _load_debtor_names(session, event_id) if has_money else {}
+    debtor_names = _load_debtor_names(session, of_event) if has_money else {}
     invoiced_ids = load_invoiced_receivable_ids(session, list(debtor_names))
 
     rows = []
-    for row, civility, sort_key, mobile, phone, _time_zone, _starts_at in records:
+    for row, event, civility, sort_key, mobile, phone in records:
+        zone = ZoneInfo(event.time_zone)
+        numbers = numbers_by_day[event.first_day]
         left = amounts_left.get(row.id, AmountLeft())
         debtor_name = "" if row.receivable_id is None else debtor_names.get(row.receivable_id, "")
-        settled_amount = ZERO if row.receivable_id is None else settled.get(row.receivable_id, ZERO)
+        settled_amount = ZERO if row.receivable_id is None else settled[event.id].get(row.receivable_id, ZERO)
         rows.append(
             RegistrationRow(
                 id=row.id,
@@ -129,13 +134,13 @@ def load_registration_rows(
     return tuple(rows)
 
 
-def _load_debtor_names(session: Session, event_id: int) -> dict[int, str]:
-    """Load by receivable id the name of whoever is charged for each place of an event."""
+def _load_debtor_names(session: Session, of_event: ColumnElement[bool]) -> dict[int, str]:
+    """Load by receivable id the name of whoever is charged for each matching place."""
     query = (
         select(Receivable.id, Receivable.counterparty, Party.name)
         .join(Registration, Registration.receivable_id == Receivable.id)
         .outerjoin(Party, Party.id == Receivable.party_id)
-        .where(Registration.event_id == event_id)
+        .where(of_event)
     )
     return {row.id: row.name or row.counterparty for row in session.execute(query)}
 
@@ -192,17 +197,19 @@ def find_participant_phone(session: Session, row: Registration, today: date) -> 
     return next(filter(None, numbers), "")
 
 
-def _load_member_numbers(session: Session, event_id: int, on: date) -> dict[int | None, str]:
-    """Load by party id the number of the registered parties that are listed as members on a date."""
-    query = (
-        select(Membership.party_id, Membership.number)
-        .join(
-            Registration,
-            or_(Registration.organisation_id == Membership.party_id, Registration.person_id == Membership.party_id),
-        )
-        .where(Registration.event_id == event_id)
-        .order_by(Membership.id)
+def _load_member_numbers(
+    session: Session, of_event: ColumnElement[bool], party_ids_by_day: Mapping[date, set[int | None]]
+) -> dict[date, dict[int | None, str]]:
+    """Load by day, then by party id, the number of the registered parties that are listed as members on that day."""
+    organisation_ids = select(Registration.organisation_id).where(of_event)
+    person_ids = select(Registration.person_id).where(of_event)
+    query = select(Membership.party_id, Membership.number).where(
+        Membership.party_id.in_(organisation_ids) | Membership.party_id.in_(person_ids)
     )
-    numbers = {row.party_id: row.number for row in session.execute(query)}
-    members = load_event_members(session, on, numbers, with_later_arrivals=True)
-    return {party_id: numbers[party_id] for party_id in members}
+    numbers = {row.party_id: row.number for row in session.execute(query.order_by(Membership.id))}
+
+    numbers_by_day: dict[date, dict[int | None, str]] = {}
+    for day, party_ids in party_ids_by_day.items():
+        members = load_event_members(session, day, party_ids & numbers.keys(), with_later_arrivals=True)
+        numbers_by_day[day] = {party_id: numbers[party_id] for party_id in members}
+    return numbers_by_day

@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, SQLColumnExpression, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
@@ -54,10 +54,19 @@ class AmountLeft(NamedTuple):
 
 
 def load_event_prices(session: Session, event: Event) -> EventPrices:
-    """Load an event's member and guest prices, with its ticket types and options in order of entry."""
-    query = select(EventOption.name, EventOption.price, EventOption.is_ticket_type).filter_by(event_id=event.id)
-    ticket_choices = tuple(TicketChoice(*row) for row in session.execute(query.order_by(EventOption.id)))
-    return EventPrices(event.member_price, event.guest_price, ticket_choices)
+    """Load an event's member and guest prices, with its ticket types and options."""
+    return EventPrices(event.member_price, event.guest_price, load_ticket_choices(session, event.id).get(event.id, ()))
+
+
+def load_ticket_choices(session: Session, event_id: int | None) -> dict[int, tuple[TicketChoice, ...]]:
+    """Load by event id the ticket types and options of one event, or of all, in order of entry."""
+    query = select(EventOption.event_id, EventOption.name, EventOption.price, EventOption.is_ticket_type)
+    query = query.where(match_event(EventOption.event_id, event_id)).order_by(EventOption.id)
+
+    choices: dict[int, tuple[TicketChoice, ...]] = {}
+    for id_, name, price, is_ticket_type in session.execute(query):
+        choices[id_] = (*choices.get(id_, ()), TicketChoice(name, price, is_ticket_type))
+    return choices
 
 
 def late_pay_as_guests(session: Session) -> bool:
@@ -148,11 +157,20 @@ def load_registration_payments(
     return payments
 
 
-def load_settled_amounts(session: Session, event_id: int) -> dict[int, Decimal]:
-    """Load by receivable id what was paid outside the accounts for the places of an event."""
-    query = select(Receivable.id, func.sum(ReceivableAdjustment.amount, type_=Cents))
-    query = query.join_from(ReceivableAdjustment, Receivable).where(Receivable.event_id == event_id, _IS_SETTLEMENT)
-    return {receivable_id: -amount for receivable_id, amount in session.execute(query.group_by(Receivable.id))}
+def load_settled_amounts(session: Session, event_id: int | None) -> dict[int | None, dict[int, Decimal]]:
+    """Load by event id, then by receivable id, what was paid outside the accounts for one event or for all."""
+    query = select(Receivable.event_id, Receivable.id, func.sum(ReceivableAdjustment.amount, type_=Cents))
+    query = query.join_from(ReceivableAdjustment, Receivable).where(match_event(Receivable.event_id, event_id))
+
+    amounts: dict[int | None, dict[int, Decimal]] = defaultdict(dict)
+    for own_event_id, receivable_id, amount in session.execute(query.where(_IS_SETTLEMENT).group_by(Receivable.id)):
+        amounts[own_event_id][receivable_id] = -amount
+    return amounts
+
+
+def match_event(column: SQLColumnExpression[int | None], event_id: int | None) -> ColumnElement[bool]:
+    """Build the condition that a column names an event; any event if ``event_id`` is None."""
+    return column.is_not(None) if event_id is None else column == event_id
 
 
 def load_amounts_left(
@@ -182,26 +200,39 @@ def load_amounts_left(
     return {id_: AmountLeft(balance, held) for id_, balance, held in session.execute(query)}
 
 
-def load_event_money(session: Session, event_id: int) -> EventMoney:
-    """Total the book's transactions and receivables that name an event."""
+def load_event_money(session: Session, event_id: int | None) -> dict[int, EventMoney]:
+    """Total by event id the book's transactions and receivables that name one event, or any. Others give zeros."""
     category_id = func.coalesce(Split.category_id, Receivable.finance_category_id)
-    receivable_ids = select(Receivable.id).where(Receivable.event_id == event_id).correlate(None)
+    of_event = match_event(Receivable.event_id, event_id)
+    receivable_ids = select(Receivable.id).where(of_event).correlate(None)
+    groups = (Split.event_id, Receivable.event_id, FinanceCategory.kind)
     query = (
-        select_splits(FinanceCategory.kind, func.sum(Split.amount, type_=Cents))
+        select_splits(*groups, func.sum(Split.amount, type_=Cents))
         .outerjoin(Receivable, Receivable.id == Split.receivable_id)
         .join(FinanceCategory, FinanceCategory.id == category_id)
-        .where(is_booked(), (Split.event_id == event_id) | Split.receivable_id.in_(receivable_ids))
+        .where(is_booked(), match_event(Split.event_id, event_id) | Split.receivable_id.in_(receivable_ids))
     )
-    totals: dict[CategoryKind, Decimal] = dict(session.execute(query.group_by(FinanceCategory.kind)).all())
+    totals: dict[tuple[int, CategoryKind], Decimal] = defaultdict(lambda: ZERO)
+    for *event_ids, kind, amount in session.execute(query.group_by(*groups)):
+        for id_ in set(event_ids) - {None} if event_id is None else {event_id}:
+            totals[id_, kind] += amount
 
-    balances = BalanceSql(Receivable, LATEST, Receivable.event_id == event_id)
-    left = session.scalars(balances.select(balances.balance).where(balances.balance != ZERO)).all()
-    return EventMoney(
-        received=sum(load_settled_amounts(session, event_id).values(), totals.get(CategoryKind.INCOME, ZERO)),
-        owed=sum((amount for amount in left if amount > 0), ZERO),
-        spent=-totals.get(CategoryKind.EXPENSE, ZERO),
-        payable=-sum((amount for amount in left if amount < 0), ZERO),
-    )
+    balances = BalanceSql(Receivable, LATEST, of_event)
+    unsettled = balances.select(Receivable.event_id, balances.balance).where(balances.balance != ZERO)
+    left: dict[int, list[Decimal]] = defaultdict(list)
+    for id_, balance in session.execute(unsettled):
+        left[id_].append(balance)
+
+    settled = load_settled_amounts(session, event_id)
+    money: dict[int, EventMoney] = defaultdict(EventMoney)
+    for id_ in {*(id_ for id_, _kind in totals), *left, *filter(None, settled)}:
+        money[id_] = EventMoney(
+            received=sum(settled[id_].values(), totals[id_, CategoryKind.INCOME]),
+            owed=sum((amount for amount in left[id_] if amount > 0), ZERO),
+            spent=-totals[id_, CategoryKind.EXPENSE],
+            payable=-sum((amount for amount in left[id_] if amount < 0), ZERO),
+        )
+    return money
 
 
 def load_party_registration_balances(session: Session, party_id: int, today: date) -> list[RegistrationBalanceRow]:
