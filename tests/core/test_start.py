@@ -31,3 +31,10 @@ def test_a_command_that_opens_no_file_loads_no_database() -> None:
     loaded = _list_loaded_packages("from secretariat.__main__ import main; main(['--version'])")
     assert "secretariat" in loaded
     assert not HEAVY & loaded
+
+
+def test_the_version_loads_the_commands_of_no_feature() -> None:
+    script = "import sys; from secretariat.__main__ import main; main(['--version']); print(*sys.modules)"
+    modules = subprocess.check_output([sys.executable, "-c", script], text=True, encoding="utf-8").split()
+    assert "secretariat.shell.cli.main" in modules
+    assert "secretariat.features.dues.cli" not in modules

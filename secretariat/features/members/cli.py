@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from secretariat.cli.arguments import check_document_path, parse_positive_int, parse_year_argument
@@ -54,9 +55,17 @@ def print_cards(context: CommandContext, arguments: Namespace) -> None:
 
 def find_member_id(app: Application, number: str) -> int:
     """Return the party id of the member with this number. Raises ``NotFoundError`` if there is none."""
-    party_id = next((row.party_id for row in app.members.current_memberships() if row.number == number), None)
-    if party_id is None:
-        raise NotFoundError(
-            N_("No member has the number “{number}”. Run “members list” to see the numbers."), number=number
-        )
-    return party_id
+    return find_member_ids(app, [number])[0]
+
+
+def find_member_ids(app: Application, numbers: Sequence[str]) -> list[int]:
+    """Return the party ids of the members with these numbers. Raises ``NotFoundError`` for an unknown one."""
+    if not numbers:
+        return []
+    party_ids = {row.number: row.party_id for row in reversed(app.members.current_memberships())}
+    for number in numbers:
+        if number not in party_ids:
+            raise NotFoundError(
+                N_("No member has the number “{number}”. Run “members list” to see the numbers."), number=number
+            )
+    return [party_ids[number] for number in numbers]

@@ -83,7 +83,7 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
     opening = commands.add_parser("open", description=_("open the window"))
     opening.add_argument("file", nargs="?", metavar="FILE|URL")
     database_commands.add_commands(commands)
-    if command_name not in commands.choices:
+    if command_name not in (*commands.choices, "--version"):
         declared = CLI_COMMANDS.all()
         owners = [group for group in declared if command_name in group.names]
         for group in owners or declared:

@@ -20,7 +20,7 @@ from secretariat.features.dues.commands import MergeActivities, SaveEnrolment
 from secretariat.features.dues.rules.class_changes import LoweringAnswer, LoweringChoice
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.cli import find_member_id
+from secretariat.features.members.cli import find_member_ids
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -132,7 +132,7 @@ def _find_pupil_ids(app: Application, arguments: Namespace, activity_id: int, ye
     if arguments.all:
         return pupil_ids
 
-    typed_names = {find_member_id(app, text): text for text in arguments.members}
+    typed_names = dict(zip(find_member_ids(app, arguments.members), arguments.members, strict=True))
     for party_id, name in typed_names.items():
         if party_id not in pupil_ids:
             raise UserError(N_("{name} does not take “{activity}”."), name=name, activity=arguments.activity)

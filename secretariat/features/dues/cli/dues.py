@@ -33,7 +33,7 @@ from secretariat.features.dues.rules.family_discount import parse_family_discoun
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.text.enrolment_phrases import format_family_rule
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
-from secretariat.features.members.cli import find_member_id
+from secretariat.features.members.cli import find_member_ids
 from secretariat.features.members.text import format_discount
 from secretariat.hookspecs.cli import Subparsers
 
@@ -260,8 +260,7 @@ def _start_season(app: Application, command: StartSeason, ended_members: Sequenc
     """
     season = app.dues.season_draft(command.year)
     kept = {entry.party_id: entry.is_proposed for entry in season.discounts}
-    for text in ended_members:
-        party_id = find_member_id(app, text)
+    for text, party_id in zip(ended_members, find_member_ids(app, ended_members), strict=True):
         if party_id not in kept:
             raise UserError(N_("“{text}” has no discount to keep, or the season is already open."), text=text)
         kept[party_id] = False

@@ -22,7 +22,7 @@ from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.text.payment_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod
-from secretariat.features.members.cli import find_member_id
+from secretariat.features.members.cli import find_member_id, find_member_ids
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -79,7 +79,7 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
     today = app.today
     amount = parse_amount(arguments.amount, currency_unit)
     party_id = None if arguments.unknown else find_member_id(app, arguments.number)
-    debtor_ids = [find_member_id(app, number) for number in arguments.debtors]
+    debtor_ids = find_member_ids(app, arguments.debtors)
     paid_on = parse_date(arguments.on, DateTense.PAST, today) if arguments.on else today
 
     year = arguments.year or find_labelled_year(arguments.reference)

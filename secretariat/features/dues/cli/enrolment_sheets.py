@@ -12,7 +12,7 @@ from secretariat.cli.console import ConsoleProgress, echo
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.text_normalization import normalize
-from secretariat.features.members.cli import find_member_id
+from secretariat.features.members.cli import find_member_ids
 from secretariat.features.members.rules.extra_fields import SheetUse
 from secretariat.hookspecs.cli import Subparsers
 
@@ -47,7 +47,7 @@ def print_sheets(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.features.dues.service.enrolment_sheets import EnrolmentSheetService
 
     target = check_document_path(arguments.target, ending=".pdf")
-    party_ids = [find_member_id(context.app, number) for number in arguments.member]
+    party_ids = find_member_ids(context.app, arguments.member)
     draft = context.app.service(EnrolmentSheetService).draft(arguments.year, party_ids)
     members = _select_members(draft, arguments)
     if not members:

@@ -12,7 +12,7 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.features.mail.cli.letters import send_letters, warn_of_missing_sender_details
-from secretariat.features.members.cli import find_member_id
+from secretariat.features.members.cli import find_member_ids
 from secretariat.features.members.rules.members import Channel
 from secretariat.hookspecs.cli import Subparsers
 
@@ -69,7 +69,7 @@ def write_receipts(context: CommandContext, arguments: Namespace) -> None:
     is_duplicate = not (arguments.send or arguments.dry_run)  # a receipt printed without sending is a duplicate
 
     if arguments.certificate:
-        party_ids = [find_member_id(app, number) for number in arguments.member]
+        party_ids = find_member_ids(app, arguments.member)
         letters = app.dues_letters.prepare_certificates(period.year, party_ids, again=is_duplicate)
         _print_or_send(context, letters, arguments)
         return

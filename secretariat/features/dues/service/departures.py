@@ -156,22 +156,26 @@ def _iter_leaver_debts(session: Session, leaver_ids: Collection[int]) -> Iterato
 
     states = load_due_states(session, LATEST, Due.id.in_(due_ids))
     all_shares = load_due_shares(session, [due.id for due in dues])
+    departures = select(Membership.id, Membership.left_on).where(Membership.left_on.is_not(None))
+    left_on_by_id = dict(session.execute(departures).all())
     for due in dues:
-        if debt := _find_leaver_debt(session, due, states[due.id], all_shares[due.id], leaver_ids):
+        if debt := _find_leaver_debt(due, states[due.id], all_shares[due.id], leaver_ids, left_on_by_id):
             yield debt
 
 
 def _find_leaver_debt(
-    session: Session, due: DueRow, state: DueState, shares: Sequence[DueShare], leaver_ids: Collection[int]
+    due: DueRow,
+    state: DueState,
+    shares: Sequence[DueShare],
+    leaver_ids: Collection[int],
+    left_on_by_membership: Mapping[int, date | None],
 ) -> _Debt | None:
     """Return the leavers' whole part of a due that starts after their departure, or else what is unpaid of it."""
     leavers = {member.party_id: member.name for member in state.enrollees if member.party_id in leaver_ids}
     if not leavers:
         return None
 
-    departure_dates = {
-        member.party_id: session.get_one(Membership, member.membership_id).left_on for member in state.enrollees
-    }
+    departure_dates = {member.party_id: left_on_by_membership.get(member.membership_id) for member in state.enrollees}
     left_on = max(departure_dates[party_id] or date.min for party_id in leavers)
     is_later = due.starts_on >= left_on
 

@@ -13,6 +13,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.calendar_entries import revert_premature_entries, write_calendar_entry
 from secretariat.db.change_journal import RowChange, from_journal_value, to_journal_value
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone, load_today
@@ -30,18 +31,20 @@ def change_membership_state(
     that. Raises ``WrongStateError``, or ``UserError`` if the date is too far off.
     """
     state = adapt_state_to_kind(unit.get(Party, membership.party_id).kind, state)
-    scheduled = _load_scheduled_states(unit, membership, today)
+    history = load_records_by(unit.session, MembershipState.membership_id, membership.id, MembershipState.since)
+    scheduled = [row for row in history if row.since > max(today, membership.state_since or today)]
     if scheduled:
         for row in scheduled:
             unit.delete(row)
+            history.remove(row)
         if membership.state not in ENDED:
             membership.left_on = None
         if state is membership.state:
             return
 
     if state in ENDED:
-        _drop_day_of_entry(unit, membership, since)
-    _check_state_change(unit, membership, state, since, today)
+        _drop_day_of_entry(unit, membership, history, since)
+    _check_state_change(membership, history, state, since, today)
     new_row = unit.add(
         MembershipState(membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason)
     )
@@ -92,13 +95,12 @@ def correct_departure(unit: WriteUnit, membership: Membership, left_on: date | N
         change_membership_state(unit, membership, ended_state, left_on, decided_by, reason, today=today)
 
 
-def _drop_day_of_entry(unit: WriteUnit, membership: Membership, left_on: date) -> None:
+def _drop_day_of_entry(unit: WriteUnit, membership: Membership, history: list[MembershipState], left_on: date) -> None:
     """Make room for a departure older than the member's entry in the file, from which an undated first state runs.
 
     That state goes back to the joining date. Without one the history keeps only the departure, as when a list of former
-    members gives nothing else.
+    members gives nothing else. Updates ``history``.
     """
-    history = unit.session.query(MembershipState).filter_by(membership_id=membership.id).all()
     if len(history) != 1:
         return
     first = history[0]
@@ -106,12 +108,14 @@ def _drop_day_of_entry(unit: WriteUnit, membership: Membership, left_on: date) -
         return
 
     if membership.joined_on is None:
-        unit.delete(first)
+        unit.delete(history.pop())
     else:
         first.since = min(first.since, membership.joined_on)
 
 
-def _check_state_change(unit: WriteUnit, membership: Membership, state: State, since: date, today: date) -> None:
+def _check_state_change(
+    membership: Membership, history: Sequence[MembershipState], state: State, since: date, today: date
+) -> None:
     """Raise ``WrongStateError`` or ``UserError`` unless the membership can enter the state on that date."""
     current_label = _(membership.state.label)
     new_label = _(state.label)
@@ -126,17 +130,11 @@ def _check_state_change(unit: WriteUnit, membership: Membership, state: State, s
     if state is State.DECEASED and since > today:
         raise WrongStateError(N_("{date} is in the future. Check the date of death."), date=format_short_date(since))
 
-    last = (
-        unit.session.query(MembershipState)
-        .filter_by(membership_id=membership.id)
-        .order_by(MembershipState.since.desc(), MembershipState.id.desc())
-        .first()
-    )
-    if last is not None and since < last.since:
+    if history and since < history[-1].since:
         raise WrongStateError(
             N_("The status “{now}” started on {date}. Choose a later date."),
             now=current_label,
-            date=format_short_date(last.since),
+            date=format_short_date(history[-1].since),
         )
 
 
@@ -192,12 +190,6 @@ def _load_reached_state_ids(session: Session, today: date) -> list[int]:
         .order_by(MembershipState.since, MembershipState.id)
     )
     return list(session.scalars(query))
-
-
-def _load_scheduled_states(unit: WriteUnit, membership: Membership, today: date) -> list[MembershipState]:
-    rows = unit.session.query(MembershipState).filter_by(membership_id=membership.id)
-    since = membership.state_since
-    return [row for row in rows if row.since > today and (since is None or row.since > since)]
 
 
 def _apply_state(membership: Membership, row: MembershipState) -> None:

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from datetime import date
 
+from sqlalchemy import select
+
 from secretariat.core.structs import Struct
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Contact, Membership, MembershipState
 from secretariat.features.members.rules.members import ENDED, State
@@ -23,10 +26,16 @@ def find_departures(unit: WriteUnit, *extra_states: State) -> MemberDepartures |
 
     ``extra_states`` are further states that count as leaving.
     """
-    states = [
-        unit.get(MembershipState, id_)
+    state_ids = [
+        id_
         for id_, (_before, after) in unit.find_changed_rows(MembershipState, "state").items()
         if after["state"] in ENDED.union(extra_states)
+    ]
+    query = select(MembershipState.since, Membership.party_id).join_from(MembershipState, Membership)
+    states = [
+        state
+        for condition in iter_id_filters(MembershipState.id, state_ids)
+        for state in unit.session.execute(query.where(condition))
     ]
     changed_contacts = unit.find_changed_rows(Contact, "until")
     ended_contacts = [unit.get(Contact, id_) for id_, (_before, after) in changed_contacts.items() if after["until"]]
@@ -38,6 +47,6 @@ def find_departures(unit: WriteUnit, *extra_states: State) -> MemberDepartures |
 
     return MemberDepartures(
         on=min(dates),
-        members=frozenset(unit.get(Membership, state.membership_id).party_id for state in states),
+        members=frozenset(state.party_id for state in states),
         contacts=frozenset((contact.person_id, contact.organisation_id) for contact in ended_contacts),
     )
