@@ -22,6 +22,7 @@ class Changes(Struct, frozen=True, kw_only=True):
     message: str
     values: Mapping[str, Any] = msgspec.field(default_factory=dict)
     tables: Mapping[str, frozenset[int]]
+    version_only_tables: frozenset[str] = frozenset()  # those of ``tables`` in which only versions changed
     workstation: str = ""
     kind: str = "do"  # do, undo, redo
     is_undoable: bool = True

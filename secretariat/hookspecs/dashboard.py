@@ -1,7 +1,8 @@
 """Declare the hooks that fill the home page (« Accueil »).
 
 Each contributed function runs alone in the database thread, and again when a table that it read changes. It receives
-the application and the current time in the association's zone.
+the application and the current time in the association's zone. It calls queries, through ``app.store.query``:
+a service would import all that its actions need.
 """
 
 from __future__ import annotations

@@ -63,6 +63,8 @@ class LiveQuery(QObject):
         self._is_ahead = False
         # Returns a cheaper query that updates the view after a change, or None.
         self.find_incremental_query: Callable[[Changes], Callable[[Application], Any] | None] = lambda _changes: None
+        # False if the result holds no record's version: a change of versions alone then causes no reload.
+        self.holds_versions = True
         self.is_shown: Callable[[], bool] = view.isVisible
 
         context.feed.changed.connect(self._on_changed)
@@ -196,7 +198,8 @@ class LiveQuery(QObject):
                 self._invalidate(self.find_incremental_query(changes))
 
     def _is_outdated_by(self, changes: Changes) -> bool:
-        return self._is_ahead or changes.invalidates(self._tables)
+        tables = self._tables if self.holds_versions else self._tables - changes.version_only_tables
+        return self._is_ahead or changes.invalidates(tables)
 
     def _handle_missed_changes(self) -> None:
         missed = self._missed_changes

@@ -20,7 +20,7 @@ from secretariat.features.association.commands import CompleteSender, CreateAsso
 from secretariat.features.association.rules.enums import MeetingKind
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.campaign_todos import load_campaign_todos
+from secretariat.features.dues.campaign_todos import load_dues_card
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
@@ -117,7 +117,7 @@ def receive_transfer(app: Application, payer: str, number: str, amount: int) -> 
 
 
 def list_call_todos(app: Application) -> list[str]:
-    return [todo.detail for todo in load_campaign_todos(app, app.today) if todo.key == "calls"]
+    return [todo.detail for todo in load_dues_card(app, app.today).todos if todo.key == "calls"]
 
 
 @pytest.mark.both_databases

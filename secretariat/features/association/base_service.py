@@ -22,8 +22,7 @@ def query_method(read: Callable[Concatenate[Session, P], R]) -> Callable[Concate
 
     @wraps(read)
     def method(service: BaseService, *args: P.args, **kwargs: P.kwargs) -> R:
-        with service._store.read() as unit:
-            return read(unit.session, *args, **kwargs)
+        return service._store.query(read, *args, **kwargs)
 
     return method
 

@@ -10,6 +10,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import join_details
 from secretariat.features.classes import FEATURE
 from secretariat.features.classes.routes import EnrolWaitingPupilRoute
+from secretariat.features.dues.queries.class_places import load_awaited_places
 from secretariat.features.dues.text.place_phrases import format_former_pupils, format_waiting_count
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
@@ -18,8 +19,8 @@ if TYPE_CHECKING:
 
 
 @TODO_ITEMS.implement(FEATURE, order=21)
-def _load_waiting_todos(app: Application, _now: datetime) -> Iterator[TodoItem]:
-    for places in app.dues.awaited_places():
+def _load_waiting_todos(app: Application, now: datetime) -> Iterator[TodoItem]:
+    for places in app.store.query(load_awaited_places, now.date()):
         first = places.waiting[0]
         former_pupils = format_former_pupils(len(places.to_renew_ids))
         yield TodoItem(

@@ -10,6 +10,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_short_day_month, join_details
 from secretariat.core.routes import CommitteesRoute
 from secretariat.features.committees import FEATURE
+from secretariat.features.committees.queries.mandates import find_next_assembly_date, load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.terms import select_last_known
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
@@ -21,7 +22,7 @@ if TYPE_CHECKING:
 @TODO_ITEMS.implement(FEATURE, order=54)
 def _iter_renewal_todos(app: Application, now: datetime) -> Iterator[TodoItem]:
     today = now.date()
-    mandates = select_last_known(app.committees.mandates(on=today), today)
+    mandates = select_last_known(app.store.query(load_mandate_rows, today), today)
     overdue = [mandate for mandate in mandates if mandate.awaits_renewal and (mandate.planned_end_on or today) < today]
     if not overdue:
         return
@@ -31,7 +32,7 @@ def _iter_renewal_todos(app: Application, now: datetime) -> Iterator[TodoItem]:
     is_board = any(mandate.committee_kind is CommitteeKind.BOARD for mandate in overdue)
     has_board = any(mandate.committee_kind is CommitteeKind.BOARD for mandate in mandates)
 
-    assembly_on = app.committees.next_assembly_date()
+    assembly_on = app.store.query(find_next_assembly_date, today)
     if has_board and not is_board:
         assembly = ""  # The board may elect its bureau without an assembly.
     elif assembly_on is None:

@@ -7,8 +7,6 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
-from sqlalchemy.orm import Session
-
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_short_date
@@ -33,7 +31,7 @@ from secretariat.features.committees.commands import (
     SaveMandate,
 )
 from secretariat.features.committees.documents import write_officers
-from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
+from secretariat.features.committees.hookspecs import COMMITTEE_WARNINGS
 from secretariat.features.committees.mandate_checks import check_mandate_allowed, load_predecessor, resolve_planned_end
 from secretariat.features.committees.models import Committee, Declaration, Mandate, Signature
 from secretariat.features.committees.mutations import (
@@ -50,6 +48,7 @@ from secretariat.features.committees.queries.declarations import (
 from secretariat.features.committees.queries.mandates import (
     find_committee_by_kind,
     find_committee_by_name,
+    find_next_assembly_date,
     has_mandates,
     is_mandate_replaced,
     load_committee_mandates,
@@ -89,19 +88,11 @@ class MandateDateOrderError(UserError):
     """Raised when a mandate would end or be ratified before it starts."""
 
 
-def _find_next_assembly_date(session: Session, today: date) -> date | None:
-    days: list[date] = []
-    for load_dates in ASSEMBLY_DATES.all():
-        days += load_dates(session, today)
-    return min(days, default=None)
-
-
 class CommitteesService(BaseService):
     """Provide one method per action on committees, mandates and declarations."""
 
     person_choices = today_query_method(load_person_choices)
     board_lines = query_method(load_board_lines)
-    next_assembly_date = today_query_method(_find_next_assembly_date)
 
     def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
         """Return all committees, with the number of people in office on a date (default: today)."""
@@ -111,10 +102,6 @@ class CommitteesService(BaseService):
     def has_officers(self) -> bool:
         """Return whether a mandate in the board or the bureau is recorded, even a past one."""
         return any(mandate.committee_kind in GOVERNING_KINDS for mandate in self.mandates())
-
-    def has_bureau(self) -> bool:
-        """Return whether several officers are recorded: the one name that a first letter asks for is no bureau yet."""
-        return sum(mandate.committee_kind in GOVERNING_KINDS for mandate in self.mandates()) > 1
 
     def mandates(self, committee_id: int | None = None, on: date | None = None) -> tuple[MandateRow, ...]:
         """Return the mandates of one committee or of all, past ones included.
@@ -335,7 +322,7 @@ class CommitteesService(BaseService):
         with self._store.read() as unit:
             session = unit.session
             today = self._today(unit)
-            assembly_on = _find_next_assembly_date(session, today)
+            assembly_on = find_next_assembly_date(session, today)
 
             warnings = defaultdict(list)
             for load_warnings in COMMITTEE_WARNINGS.all():

@@ -1,9 +1,10 @@
-"""Build the home page's to-do items that lead to a season's dues being asked for."""
+"""Build the home page's to-do items that lead to a season's dues being asked for, with the card of dues."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import date
+from dataclasses import replace
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, ngettext
@@ -13,7 +14,14 @@ from secretariat.core.locale_formatting import (
     join_details,
 )
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.dues_figure import format_renewal_count, format_with_lapsed
+from secretariat.features.dues.dues_figure import build_dues_figure, format_renewal_count, format_with_lapsed
+from secretariat.features.dues.queries.campaigns import has_active_members, load_campaign_detail
+from secretariat.features.dues.queries.letter_recipients import load_newcomers_to_call
+from secretariat.features.dues.queries.rates import load_rates
+from secretariat.features.dues.queries.scales import load_scale_rows
+from secretariat.features.dues.queries.season_list import load_season_totals
+from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
+from secretariat.features.dues.queries.seasons import load_season_to_prepare
 from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
     NewCampaignRoute,
@@ -21,64 +29,73 @@ from secretariat.features.dues.routes import (
     SendRenewalLettersRoute,
 )
 from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignRow
+from secretariat.features.dues.rows.season_list import SeasonTotals
 from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.rules.season_change import is_ending
+from secretariat.features.mail.queries.mailings import load_mailings
 from secretariat.features.mail.rows import MailingRow
 from secretariat.hookspecs.dashboard import (
+    KeyFigure,
     TodoItem,
     Urgency,
 )
 
 if TYPE_CHECKING:
+    from sqlalchemy.orm import Session
+
     from secretariat.application import Application
 
 _PREPARE_DAYS = 45  # how near to a change of season the user is asked to prepare it
 
 
-def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
-    """Yield to-do items for a club's change of season, or else for the calls for dues."""
-    detail = app.dues.campaign_detail(None, today)
-    mailings = app.outbox.mailings()
-    if not app.member_kind.has_organisations:
-        yield from _iter_season_todos(app, detail, today)
-        yield from _iter_renewal_todos(app, today)
-        return
-    yield from iter_call_todos(detail, app.association.period(), mailings, today)
+def load_dues_card(app: Application, today: date) -> KeyFigure:
+    """Load the card of the season's dues, with the to-do items of a club's change of season or else of the calls."""
+    has_calls = app.member_kind.has_organisations
+    with app.store.read() as unit:
+        session = unit.session
+        totals = load_season_totals(session, None, today)
+        if has_calls:
+            detail = load_campaign_detail(session, None, today)
+            todos = tuple(iter_call_todos(detail, load_period(session, today), load_mailings(session, ""), today))
+        else:
+            todos = (*_iter_season_todos(session, today), *_iter_renewal_todos(session, totals, today))
+    return replace(build_dues_figure(totals, has_calls=has_calls), todos=todos)
 
 
-def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) -> Iterator[TodoItem]:
+def _iter_season_todos(session: Session, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item in the months around a change of season, until the new season has its own rates."""
-    season = app.dues.season_draft()
-    has_just_begun_or_is_ahead = (today - season.period.starts_on).days <= _PREPARE_DAYS
-    is_around_change = is_ending(season.previous.ends_on, today) and has_just_begun_or_is_ahead
-    if not (detail.has_members and season.rates and is_around_change):
+    season = load_season_to_prepare(session, today)
+    previous = load_period(session, season.starts_on - timedelta(days=1))
+    has_just_begun_or_is_ahead = (today - season.starts_on).days <= _PREPARE_DAYS
+    is_around_change = is_ending(previous.ends_on, today) and has_just_begun_or_is_ahead
+    if not (is_around_change and has_active_members(session) and load_rates(session, season.starts_on)):
         return
-    if any(scale.effective_on >= season.period.starts_on for scale in app.dues.scale_detail().scales):
+    if any(scale.effective_on >= season.starts_on for scale in load_scale_rows(session)):
         return
 
-    if season.has_begun:
-        title = _("Check the rates of {year}", year=season.period.label)
+    if season.starts_on <= today:
+        title = _("Check the rates of {year}", year=season.label)
     else:
-        title = _("Open the {year} season", year=season.period.label)
+        title = _("Open the {year} season", year=season.label)
     yield TodoItem(
         key="season",
         urgency=Urgency.UPCOMING,
         icon="euro",
         tone="info",
         title=title,
-        detail=_("The rates of {year} apply until you change them", year=season.previous.label),
+        detail=_("The rates of {year} apply until you change them", year=previous.label),
         verb=_("See"),
         route=NewCampaignRoute(),
     )
 
 
-def _iter_renewal_todos(app: Application, today: date) -> Iterator[TodoItem]:
+def _iter_renewal_todos(session: Session, totals: SeasonTotals, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for the members to renew: for the next season once it is open, else for the current one."""
-    next_season = app.dues.next_season()
-    totals = app.dues.season_totals(next_season.year if next_season else None)
+    if next_season := find_open_next_season(session, today):
+        totals = load_season_totals(session, next_season.year, today)
     if totals.expected.count:
         expected = _("{amount} expected", amount=format_money(totals.expected.amount, totals.currency))
-        has_just_begun = (today - app.association.period(today).starts_on).days <= _PREPARE_DAYS
+        has_just_begun = (today - load_period(session, today).starts_on).days <= _PREPARE_DAYS
         yield TodoItem(
             key="renewals",
             urgency=Urgency.TODAY if has_just_begun else Urgency.UPCOMING,
@@ -182,11 +199,11 @@ def _needs_call_letters(campaign: CampaignRow, mailings: Iterable[MailingRow], t
     return campaign.is_open and campaign.sent_on is None and today <= campaign.due_on and not is_written
 
 
-def iter_newcomer_call_todos(app: Application) -> Iterator[TodoItem]:
+def iter_newcomer_call_todos(app: Application, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for each season whose calls were sent, but not to all who owe its dues."""
     if not app.member_kind.has_organisations:
         return
-    dues = app.dues_letters.newcomers_to_call()
+    dues = app.store.query(load_newcomers_to_call, today)
     for year, label in {due.year: due.label for due in dues}.items():
         party_ids = tuple(due.party_id for due in dues if due.year == year)
         yield TodoItem(

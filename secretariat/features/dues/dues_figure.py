@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import (
     NOTHING,
@@ -18,9 +16,6 @@ from secretariat.hookspecs.dashboard import (
     KeyFigure,
     ShareChart,
 )
-
-if TYPE_CHECKING:
-    from secretariat.application import Application
 
 
 def format_renewal_count(totals: SeasonTotals) -> str:
@@ -91,8 +86,3 @@ def build_dues_figure(totals: SeasonTotals, *, has_calls: bool) -> KeyFigure:
         chart=ShareChart(shares=tuple(shares), description=join_details(sentence, remainder)),
         route=DuesRoute(),
     )
-
-
-def load_dues_figure(app: Application) -> KeyFigure:
-    """Load the card of the current season's dues."""
-    return build_dues_figure(app.dues.season_totals(), has_calls=app.member_kind.has_organisations)

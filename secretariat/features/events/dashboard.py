@@ -17,9 +17,12 @@ from secretariat.core.routes import (
 )
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.events import FEATURE
+from secretariat.features.events.queries.events import load_event_rows
+from secretariat.features.events.queries.tickets import load_registrations_to_refund
 from secretariat.features.events.rows.events import EventRow, RegistrationBalanceRow
 from secretariat.features.events.rules.events import EventMode, EventStatus
 from secretariat.features.events.rules.tickets import ZERO
+from secretariat.features.members.queries.season_members import load_common_season
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     UPCOMING_DATES,
@@ -178,24 +181,28 @@ def build_events_figure(events: Iterable[EventRow], today: date, season: Members
 
 @TODO_ITEMS.implement(FEATURE, order=24)
 def _load_refund_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    return iter_refund_todos(app.events.refunds_due(), now.date())
+    return iter_refund_todos(app.store.query(load_registrations_to_refund, app.clock.now()), now.date())
 
 
 @TODO_ITEMS.implement(FEATURE, order=40)
 def _load_event_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     today = now.date()
-    return iter_event_todos(app.events.rows(today, today + timedelta(weeks=1)), today)
+    return iter_event_todos(_load_events(app, today, today + timedelta(weeks=1)), today)
 
 
 @UPCOMING_DATES.implement(FEATURE, order=20)
 def _load_event_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
     today = now.date()
     # In the last month of a season, the next season's events are included.
-    last_on = app.association.period(today + timedelta(days=31)).ends_on
-    return iter_event_dates(app.events.rows(today, last_on), today)
+    last_on = app.store.query(load_common_season, today + timedelta(days=31)).ends_on
+    return iter_event_dates(_load_events(app, today, last_on), today)
 
 
 def load_events_figure(app: Application, today: date) -> KeyFigure:
     """Load the card of this season's events."""
-    season = app.association.period(today)
-    return build_events_figure(app.events.year_rows(season.year), today, season)
+    season = app.store.query(load_common_season, today)
+    return build_events_figure(_load_events(app, season.starts_on, season.ends_on), today, season)
+
+
+def _load_events(app: Application, first_day: date, last_day: date) -> tuple[EventRow, ...]:
+    return app.store.query(load_event_rows, first_day, last_day, now=app.clock.now())

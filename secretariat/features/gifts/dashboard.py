@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from datetime import datetime
 
 from secretariat.application import Application
 from secretariat.features.gifts import FEATURE
-from secretariat.features.gifts.service import GiftsService
+from secretariat.features.gifts.summaries import iter_todo_items
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 
 
 @TODO_ITEMS.implement(FEATURE)
-def _list_todo_items(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    return app.service(GiftsService).todo_items()
+def list_gift_todos(app: Application, now: datetime) -> list[TodoItem]:
+    with app.store.read() as unit:
+        return list(iter_todo_items(unit.session, now.date()))

@@ -43,7 +43,6 @@ from secretariat.features.gifts.rules import (
     NOT_IN_NEW_CALEDONIA,
     TaxReceiptError,
 )
-from secretariat.features.gifts.summaries import iter_todo_items
 from secretariat.features.gifts.templates import TAX_RECEIPT
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.queries.conditions import is_of_payments
@@ -56,7 +55,6 @@ from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel
-from secretariat.hookspecs.dashboard import TodoItem
 from secretariat.pdf.atomic_file_output import Target
 
 
@@ -69,10 +67,6 @@ class GiftsService(LetterServiceBase):
         """Load the financial year whose key is ``year``, by default the current one."""
         with self._store.read() as unit:
             return load_gift_book(unit.session, self._today(unit), year)
-
-    def todo_items(self) -> list[TodoItem]:
-        with self._store.read() as unit:
-            return list(iter_todo_items(unit.session, self._today(unit)))
 
     def party_gifts(self, party_id: int) -> list[Gift]:
         """Load what remains of a party's gifts, latest first."""

@@ -12,16 +12,27 @@ from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import CommitteesRoute, MeetingsRoute
 from secretariat.core.structs import Struct
 from secretariat.core.tones import OptionalTone
+from secretariat.features.association.queries import load_association_detail
 from secretariat.features.association.rules import ASSEMBLIES, Territory
+from secretariat.features.committees.queries.declarations import load_declarations
 from secretariat.features.committees.rows import DeclarationRow
 from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.meetings import FEATURE
+from secretariat.features.meetings.models.meetings import Meeting
+from secretariat.features.meetings.planning.queries import load_upcoming_plans
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules.deadlines import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
+from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
+from secretariat.features.meetings.queries.meeting_detail import load_meeting_detail
+from secretariat.features.meetings.queries.meeting_list import load_meeting_rows
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.queries.members_to_convene import count_remaining_recipients
+from secretariat.features.meetings.queries.quorum import load_expected_quorum
 from secretariat.features.meetings.routes import ConveneMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import MeetingState, MinutesKind, MinutesState
+from secretariat.features.meetings.statutes.queries import load_amendment_dates
 from secretariat.features.meetings.text.notice_periods import format_notice_period
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
@@ -55,14 +66,17 @@ _ICON_AND_TITLE_BY_STEP = {
 }
 
 
-def load_meeting_todos(app: Application, today: date) -> Iterator[TodoItem]:
-    """Yield to-do items for today's meetings and the convocations to send."""
-    meetings = app.meetings.meetings()
-    yield from iter_todays_meeting_todos(meetings, today)
-    for meeting in list_meetings_to_convene(meetings):
-        count = meeting.unconvened_count or app.meetings.recipient_count(meeting.id)
-        if item := build_convocation_todo(app.meetings.detail(meeting.id), count, today):
-            yield item
+def load_meeting_todos(app: Application, today: date) -> list[TodoItem]:
+    """Load the to-do items for today's meetings and the convocations to send."""
+    with app.store.read() as unit:
+        meetings = load_meeting_rows(unit.session, today)
+        todos = list(iter_todays_meeting_todos(meetings, today))
+        for row in list_meetings_to_convene(meetings):
+            meeting = unit.get(Meeting, row.id)
+            count = row.unconvened_count or count_remaining_recipients(unit.session, meeting)
+            if todo := build_convocation_todo(load_meeting_detail(unit.session, meeting, today), count, today):
+                todos.append(todo)
+    return todos
 
 
 def list_meetings_to_convene(meetings: tuple[MeetingRow, ...]) -> list[MeetingRow]:
@@ -284,13 +298,15 @@ def find_pending_declaration(
 
 def load_prefecture_todos(app: Application, today: date) -> Iterator[TodoItem]:
     """Yield the to-do item for a pending declaration; it opens the meeting's minutes, or else the committees."""
-    amended_on = app.statutes.amendment_dates()
-    territory = app.association.detail().territory
-    due = find_pending_declaration(app.committees.declarations(), amended_on, territory, today)
+    with app.store.read() as unit:
+        amended_on = load_amendment_dates(unit.session)
+        territory = load_association_detail(unit.session).territory
+        declarations = load_declarations(unit.session, territory, today)
+    due = find_pending_declaration(declarations, amended_on, territory, today)
     if due is None:
         return
 
-    same_day_meetings = (row for row in app.meetings.meetings() if row.held_on == due.changed_on)
+    same_day_meetings = (row for row in app.store.query(load_meeting_rows, today) if row.held_on == due.changed_on)
     meeting = next(
         (row for row in same_day_meetings if due.has_statutes or row.minutes_state is MinutesState.SEALED), None
     )
@@ -365,7 +381,7 @@ def format_counted_quorum(counted: int, needed: int) -> str:
 
 def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     """Load the countdown to the next general assembly and its quorum: as announced, then as checked in."""
-    assembly = _find_next_assembly(app.meetings.meetings())
+    assembly = _find_next_assembly(app.store.query(load_meeting_rows, today))
     if assembly is None:
         return KeyFigure(
             title=_("Next general assembly"),
@@ -375,8 +391,10 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
             route=MeetingsRoute(),
         )
 
-    roll = app.meetings.roll(assembly.id)
-    quorum = app.meetings.quorum(assembly.id, roll)
+    with app.store.read() as unit:
+        meeting = unit.get(Meeting, assembly.id)
+        roll = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
+        quorum = load_expected_quorum(unit.session, meeting, roll, today)
     present_count = quorum.room + (quorum.remote if quorum.counts_remote else 0)
     proxy_weight = quorum.represented if quorum.counts_represented else 0
     counted = quorum.counted
@@ -422,15 +440,15 @@ def _load_meeting_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     return load_meeting_todos(app, now.date())
 
 
-# A source of its own, so that a payment, which may change who is to be convened, does not reload the plans.
+# A source of its own, so that an enrolment, which changes who is to be convened, does not reload the plans.
 @TODO_ITEMS.implement(FEATURE, order=11)
-def _load_preparation_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    return iter_preparation_todos(app.planning.plans())
+def _load_preparation_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_preparation_todos(app.store.query(load_upcoming_plans, now.date()))
 
 
 @TODO_ITEMS.implement(FEATURE, order=50)
 def _load_minutes_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    return iter_minutes_todos(app.meetings.meetings(), now.date())
+    return iter_minutes_todos(app.store.query(load_meeting_rows, now.date()), now.date())
 
 
 @TODO_ITEMS.implement(FEATURE, order=53)
@@ -440,4 +458,4 @@ def _load_prefecture_todos(app: Application, now: datetime) -> Iterable[TodoItem
 
 @UPCOMING_DATES.implement(FEATURE, order=10)
 def _load_meeting_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
-    return iter_meeting_dates(app.meetings.meetings(), now.date())
+    return iter_meeting_dates(app.store.query(load_meeting_rows, now.date()), now.date())

@@ -13,10 +13,15 @@ from secretariat.core.date_arithmetic import add_months
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import MembersRoute
 from secretariat.core.structs import Struct
+from secretariat.features.members.queries.duplicates import find_duplicate_members
+from secretariat.features.members.queries.family_proposals import load_proposed_families
+from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.members.queries.season_members import load_common_season
 from secretariat.features.members.rows import DuplicatePairRow
-from secretariat.features.members.rules.members import State
+from secretariat.features.members.rules.members import ENDED, State
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
 from secretariat.features.members_tab import FEATURE
+from secretariat.features.members_tab.queries.member_list import load_member_summaries
 from secretariat.features.members_tab.routes import (
     ApplicantsRoute,
     DuplicatesRoute,
@@ -24,7 +29,7 @@ from secretariat.features.members_tab.routes import (
     MissingPapersRoute,
     UnreachableMembersRoute,
 )
-from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.rows import MemberSummary
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     ChartShare,
@@ -60,7 +65,7 @@ class MemberFigures(Struct, frozen=True, kw_only=True):
 
 
 def compute_member_figures(
-    rows: Iterable[MemberRow], today: date, coverage: MembershipHistoryCoverage, year_starts_on: date
+    rows: Iterable[MemberSummary], today: date, coverage: MembershipHistoryCoverage, year_starts_on: date
 ) -> MemberFigures:
     """Count the members today and at those of the last eleven month ends that ``coverage`` includes."""
     trend_days = [*_list_month_ends(today, _TREND_MONTH_ENDS), today]
@@ -85,7 +90,7 @@ def compute_member_figures(
     counts = _count_members_by_day(counted_rows, trend_days)
     return MemberFigures(
         count=counts[-1],
-        enrolled_count=sum(row.is_enrolled and not row.has_left for row in counted_rows),
+        enrolled_count=sum(row.is_enrolled and row.state not in ENDED for row in counted_rows),
         to_renew_count=sum(row.is_to_renew for row in counted_rows),
         joined_count=count_in_year(row.joined_on for row in counted_rows if row.state is State.ACTIVE),
         left_count=count_in_year(row.left_on for row in counted_rows if row.state is not State.ACTIVE),
@@ -99,7 +104,7 @@ def compute_member_figures(
     )
 
 
-def _count_members_by_day(rows: Iterable[MemberRow], days: Sequence[date]) -> list[int]:
+def _count_members_by_day(rows: Iterable[MemberSummary], days: Sequence[date]) -> list[int]:
     """Count on each of the sorted days the members who had arrived and had not yet left."""
     counts = [0] * len(days)
     for row in rows:
@@ -118,8 +123,10 @@ def _list_month_ends(today: date, count: int) -> list[date]:
 
 def load_member_figures(app: Application, today: date) -> MemberFigures:
     """Load the members and count them."""
-    year_starts_on = app.association.period(today).starts_on
-    return compute_member_figures(app.overview.rows(today), today, app.members.coverage(), year_starts_on)
+    with app.store.read() as unit:
+        members = load_member_summaries(unit.session, today)
+        coverage = load_member_coverage(unit.session, app.clock.now())
+        return compute_member_figures(members, today, coverage, load_common_season(unit.session, today).starts_on)
 
 
 def load_members_card(app: Application, today: date) -> KeyFigure:
@@ -251,12 +258,12 @@ def iter_duplicate_todos(duplicates: Sequence[DuplicatePairRow]) -> Iterator[Tod
 
 @TODO_ITEMS.implement(FEATURE, order=61)
 def _load_duplicate_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    return iter_duplicate_todos(app.members.duplicates())
+    return iter_duplicate_todos(app.store.query(find_duplicate_members))
 
 
 @TODO_ITEMS.implement(FEATURE, order=62)
-def _load_family_todos(app: Application, _now: datetime) -> Iterator[TodoItem]:
-    if families := app.members.proposed_families():
+def _load_family_todos(app: Application, now: datetime) -> Iterator[TodoItem]:
+    if families := app.store.query(load_proposed_families, now.date()):
         yield TodoItem(
             key="families",
             urgency=Urgency.UPCOMING,

@@ -76,13 +76,15 @@ PAGES.add(
 
 @FIRST_STEPS.implement(FEATURE, order=10)
 def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
+    from secretariat.features.members_tab.queries.member_list import has_listed_members
+
     return FirstStep(
         key="members",
         icon="people",
         title=_("Add your members"),
         verb=_("Import my list…"),
         route=MembersImportRoute(),
-        is_done=bool(app.overview.rows(app.today)),
+        is_done=app.store.query(has_listed_members),
     )
 
 

@@ -318,3 +318,16 @@ class MembershipCounts(Struct, frozen=True, kw_only=True):
     up_to_date: int
     late: int
     departement_count: int
+
+
+class MemberSummary(Struct, frozen=True, kw_only=True):
+    """The fields of a ``MemberRow`` that the home page counts."""
+
+    name: str
+    state: State
+    joined_on: date | None
+    left_on: date | None
+    is_enrolled: bool
+    is_to_renew: bool
+    is_unreachable: bool
+    missing_papers: tuple[MissingPaper, ...]

@@ -9,6 +9,7 @@ from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.privacy import FEATURE
+from secretariat.features.privacy.queries.reminders import load_privacy_reminders
 from secretariat.features.privacy.routes import DataRequestsRoute, PeopleToEraseRoute
 from secretariat.features.privacy.rows import DataRequestRow, PrivacyReminders
 from secretariat.hookspecs.dashboard import (
@@ -70,4 +71,4 @@ def _build_request_todo(request: DataRequestRow, today: date) -> TodoItem:
 
 @TODO_ITEMS.implement(FEATURE, order=70)
 def _load_privacy_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    return iter_privacy_todos(app.privacy.reminders(), now.date())
+    return iter_privacy_todos(app.store.query(load_privacy_reminders, now.date()), now.date())

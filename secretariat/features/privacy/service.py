@@ -25,13 +25,11 @@ from secretariat.features.members.rules.members import Purpose
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.features.privacy.models import DataRequest, Retention, RetentionExtension
 from secretariat.features.privacy.queries.data_requests import load_data_requests, load_retention_years
-from secretariat.features.privacy.queries.reminders import load_privacy_reminders
 from secretariat.features.privacy.rows import (
     DataSubjectRow,
     ErasurePlan,
     ErasureResult,
     PersonalDataDossier,
-    PrivacyReminders,
     is_party_id,
 )
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight, years_after
@@ -45,11 +43,6 @@ class PrivacyService(BaseService):
 
     requests = query_method(load_data_requests)
     retention_years = query_method(load_retention_years)
-
-    def reminders(self) -> PrivacyReminders:
-        """Return the open requests and the number of people due for the yearly erasure review."""
-        with self._store.read() as unit:
-            return load_privacy_reminders(unit.session, self._today(unit))
 
     def people(self) -> tuple[DataSubjectRow, ...]:
         """Return every person in the database by name: members, contacts, guests, deleted records."""

@@ -11,6 +11,7 @@ from secretariat.features.classes.commands import SaveSchedule
 from secretariat.features.classes.documents import write_timetable
 from secretariat.features.classes.service import ClassService
 from secretariat.features.dues.commands import MergeActivities
+from secretariat.features.dues.queries.class_places import load_awaited_places
 from secretariat.features.dues.queries.enrolment_sheets import load_sheet_offer
 from secretariat.pdf.styles import MARGIN, MM
 from tests.helpers.classes import MONDAY, WEDNESDAY, get_class, save_jazz
@@ -49,7 +50,7 @@ def test_a_stopped_class_leaves_the_papers_and_offers_no_place(club: DanceClub) 
     assert (
         [one.row.name for one in service.teacher_lists()] == list_sheet_activities(club, 2026) == ["Éveil", "Licence"]
     )
-    assert not club.app.dues.awaited_places()
+    assert not club.app.store.query(load_awaited_places, club.app.today)
 
 
 def test_a_stopped_class_keeps_its_last_day_and_runs_again_next_season(club: DanceClub) -> None:
@@ -108,7 +109,7 @@ def test_merging_classes_and_listing_who_waits_read_no_row_one_by_one(club: Danc
 
         reads.clear()
         app.service(ClassService).phones([row.party_id for row in app.dues.waiting_pupils()])
-        app.dues.awaited_places()
+        app.store.query(load_awaited_places, app.today)
         app.dues.merge_activities(MergeActivities(absorbed_id=club.jazz, kept_id=club.eveil, year=2026))
         read_count = sum(statement.startswith("SELECT") for statement in reads)
         app.undo()

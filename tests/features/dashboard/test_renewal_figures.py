@@ -4,7 +4,7 @@ from datetime import date
 
 from secretariat.application import Application
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.features.dues.campaign_todos import load_campaign_todos
+from secretariat.features.dues.campaign_todos import load_dues_card
 from secretariat.hookspecs.dashboard import KEY_FIGURES, KeyFigure, Urgency
 from tests.helpers.renewing_club import RenewingClub
 
@@ -26,5 +26,5 @@ def test_september_shows_who_is_enrolled_and_who_is_awaited(app: Application) ->
     dues = load_card(app, "dues")
     assert "%" not in dues.figure
     assert "255,00 € attendus" in [collapse_spaces(share.text) for share in dues.chart.shares]
-    renewals = next(item for item in load_campaign_todos(app, app.today) if item.key == "renewals")
+    renewals = next(item for item in load_dues_card(app, app.today).todos if item.key == "renewals")
     assert renewals.urgency is Urgency.TODAY

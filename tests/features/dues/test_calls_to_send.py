@@ -31,13 +31,13 @@ def test_a_due_requested_after_the_calls_were_sent_is_to_send_until_it_has_its_o
     if is_sent_here:
         for due in detail.rows:
             record_sent_letter(app, due.party_id, call.called_on, **about)
-    assert list(iter_newcomer_call_todos(app)) == []
+    assert list(iter_newcomer_call_todos(app, app.today)) == []
 
     called_on = call.called_on + timedelta(days=days_later)
     with app.store.write("Headcount") as unit:
         unit.add(Headcount(party_id=forgotten, counted_on=call.called_on, count=3))
     app.dues.call_missing_dues(CallMissingDues(campaign_id=campaign_id, called_on=called_on, due_on=date(2027, 6, 30)))
-    assert [todo.route for todo in iter_newcomer_call_todos(app)] == [SendDuesCallRoute(2027, (forgotten,))]
+    assert [todo.route for todo in iter_newcomer_call_todos(app, app.today)] == [SendDuesCallRoute(2027, (forgotten,))]
 
     record_sent_letter(app, forgotten, called_on, **about)
-    assert list(iter_newcomer_call_todos(app)) == []
+    assert list(iter_newcomer_call_todos(app, app.today)) == []

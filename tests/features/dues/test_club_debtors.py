@@ -11,9 +11,9 @@ from secretariat.features.association.commands import SetTemplate
 from secretariat.features.bank.queries.matching_context import load_matching_context
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_types import BankMovement
+from secretariat.features.dues.campaign_todos import load_dues_card
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.debt_todos import iter_debt_todos
-from secretariat.features.dues.dues_figure import load_dues_figure
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members_tab.cli.members import _echo_persons
@@ -91,7 +91,7 @@ def test_the_home_page_shows_the_credit_beside_the_dues_received(
     app.dues.record_payment(
         RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, method=PaymentMethod.CASH, keep_credit=True)
     )
-    assert flat(load_dues_figure(app).sentence) == flat("40,00 € reçus sur 40,00 € (+ 10,00 € d’avance)")
+    assert flat(load_dues_card(app, app.today).sentence) == flat("40,00 € reçus sur 40,00 € (+ 10,00 € d’avance)")
 
 
 def test_the_member_list_marks_a_households_debt_and_counts_it_once(

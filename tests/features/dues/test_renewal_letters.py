@@ -218,14 +218,14 @@ def test_a_member_added_after_the_call_has_a_task_to_send_her_call_until_it_is_s
 
     karim = add_person(app, "Karim Amar")
     assert app.dues.member_dues(karim)[0].last_sent_on is None
-    assert [todo.route for todo in iter_newcomer_call_todos(app)] == [SendDuesCallRoute(2027, (karim,))]
+    assert [todo.route for todo in iter_newcomer_call_todos(app, app.today)] == [SendDuesCallRoute(2027, (karim,))]
 
     late_on = date(2027, 10, 2)
     with on_day(app, late_on):
         assert [row.exclusion_reason for row in app.dues_letters.prepare_calls(2027, [karim]).addressees] == [None]
         record_sent_letter(app, karim, late_on, kind="dues_call", about_table="campaign", about_id=campaign_id)
         assert app.dues.member_dues(karim)[0].last_sent_on == late_on
-        assert not list(iter_newcomer_call_todos(app))
+        assert not list(iter_newcomer_call_todos(app, app.today))
 
 
 def test_versions_are_named_by_what_they_add_to_the_usual_letter(app: Application, ids: dict[str, int]) -> None:

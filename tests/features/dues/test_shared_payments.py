@@ -19,6 +19,7 @@ from secretariat.features.dues.commands import (
     SaveEnrolment,
     SharePayment,
 )
+from secretariat.features.dues.queries.shared_payments import load_stranded_advances
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.commands import SaveReceivable
@@ -154,7 +155,7 @@ def test_a_typed_share_stays_when_another_due_is_lowered(club: Siblings) -> None
 
     club.set_rate(club.leo, "Enfant")
 
-    assert (club.read_balances(), club.app.dues.stranded_advances()) == ((0, 66, 24), [])
+    assert (club.read_balances(), club.app.store.query(load_stranded_advances)) == ((0, 66, 24), [])
 
 
 def test_freed_money_that_is_kept_for_a_refund_leaves_the_sister(club: Siblings) -> None:
@@ -287,13 +288,13 @@ def stranded_id(club: Siblings) -> int:
 def test_a_stored_advance_beside_a_relative_in_debt_is_offered_once(
     club: Siblings, stranded_id: int, keeps_credit: bool, balances: tuple[int, ...]
 ) -> None:
-    (advance,) = club.app.dues.stranded_advances()
+    (advance,) = club.app.store.query(load_stranded_advances)
     assert (advance.amount, advance.debtors) == (24, ("Manon Roux",))
 
     with answering(lambda _question: keeps_credit):
         club.app.dues.settle_stranded_advance(stranded_id)
 
-    assert (club.read_balances(), club.app.dues.stranded_advances()) == (balances, [])
+    assert (club.read_balances(), club.app.store.query(load_stranded_advances)) == (balances, [])
 
 
 def test_a_stored_advance_that_paid_a_renewal_goes_back_to_its_own_year(club: Siblings, stranded_id: int) -> None:

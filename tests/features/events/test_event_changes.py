@@ -14,6 +14,7 @@ from secretariat.core.questions import answering
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import EditRegistration, SetTicketTypes
+from secretariat.features.events.queries.tickets import load_registrations_to_refund
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.repetition import Frequency
@@ -144,10 +145,10 @@ def test_a_paid_participant_left_on_the_waiting_list_is_owed_a_refund_after_the_
     meal = create_meal(app, 90, capacity=2)
     waiting_ticket = TWELVE_TICKETS[1].replace("Validé", "Liste d'attente")
     app.tickets.import_participants(build_list_import(meal, HELLOASSO, waiting_ticket))
-    assert app.events.refunds_due() == ()
+    assert app.store.query(load_registrations_to_refund, app.clock.now()) == ()
 
     clock.instant += timedelta(days=60)
-    (refund,) = app.events.refunds_due()
+    (refund,) = app.store.query(load_registrations_to_refund, app.clock.now())
     assert refund.left == min(list_balances(app, meal)) == -90
     message = read_messages(app, meal, "registration")[refund.name]
     assert "rembourser 90,00 €" in message

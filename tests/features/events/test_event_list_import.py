@@ -14,6 +14,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
+from secretariat.features.events.queries.tickets import load_registrations_to_refund
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
 from secretariat.features.events.rules.participant_import.plan_types import (
@@ -142,7 +143,7 @@ def test_importing_helloasso_tickets_registers_each_person_once_at_the_price_pai
     new = load_all_rows(app, Contact)[-1]
     assert (new.person_id, new.email) == (rows["Lucas Perrin"].person_id, "lucas@ailleurs.example")
 
-    assert not app.events.refunds_due()
+    assert not app.store.query(load_registrations_to_refund, app.clock.now())
     assert app.dues.debts() == debts
     assert plan_list_import(app, ImportParticipants(event_id=event_id, file=file)).unchanged_since == date(2027, 6, 1)
 
@@ -310,7 +311,7 @@ def test_an_order_that_was_refunded_and_made_again_keeps_one_place(app: Applicat
     assert row.state == RegistrationState.REGISTERED
     assert row.ticket == "2"
     assert row.paid == 45
-    assert app.events.refunds_due() == ()
+    assert app.store.query(load_registrations_to_refund, app.clock.now()) == ()
 
 
 def test_after_the_event_a_pasted_list_marks_people_present_but_a_ticket_file_does_not(

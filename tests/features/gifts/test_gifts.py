@@ -24,6 +24,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.closing.queries.period_lists import list_period_receipts
 from secretariat.features.dues.commands import CancelPayment, EditPayment
 from secretariat.features.gifts.commands import CancelTaxReceipt
+from secretariat.features.gifts.dashboard import list_gift_todos
 from secretariat.features.gifts.rules import ReceiptNeed, TaxReceiptError
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.ledger.commands import (
@@ -277,10 +278,10 @@ def test_a_bounce_flags_the_receipt(app: Application, gifts: GiftsService) -> No
         (-50, ReceiptNeed.NOTHING),
         (50, ReceiptNeed.CANCELLATION),
     ]
-    assert [item.title for item in gifts.todo_items()] == ["Annuler le reçu fiscal RF-2027-0001"]
+    assert [item.title for item in list_gift_todos(app, app.clock.now())] == ["Annuler le reçu fiscal RF-2027-0001"]
 
     gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Chèque rejeté"))
-    assert gifts.todo_items() == []
+    assert list_gift_todos(app, app.clock.now()) == []
     assert gifts.book().declaration.count == 0
     assert gifts.book().donors[0].pending == ()
 
@@ -292,10 +293,10 @@ def test_the_declaration_is_a_task_until_it_is_marked_as_done(
     set_clock_date(clock, date(2027, 4, 1))
     declaration = gifts.book(2026).declaration
     assert (declaration.count, declaration.total, declaration.deadline) == (1, 50, date(2027, 5, 4))
-    assert [(item.key, item.is_late) for item in gifts.todo_items()] == [("gift-declaration", False)]
+    assert [(item.key, item.is_late) for item in list_gift_todos(app, app.clock.now())] == [("gift-declaration", False)]
 
     gifts.mark_declared(2026)
-    assert not gifts.todo_items()
+    assert not list_gift_todos(app, app.clock.now())
 
 
 def test_a_receipt_is_emailed_only_when_signed_and_until_it_is_cancelled(

@@ -11,6 +11,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.events.queries.tickets import load_registrations_to_refund
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.members.commands import AddConsent, AddMember, ChangeState
 from secretariat.features.members.models import Consent
@@ -64,7 +65,9 @@ def test_a_death_ends_what_the_preview_listed_in_one_step_and_the_firm_stays_a_m
     assert "Poste vacant après le décès de Marc Fontanel" in [
         item.title for item in app.meetings.detail(sample.board).agenda
     ]
-    assert [registration.name for registration in app.events.refunds_due()] == ["Marc Fontanel"]
+    assert [registration.name for registration in app.store.query(load_registrations_to_refund, app.clock.now())] == [
+        "Marc Fontanel"
+    ]
     assert tasks(app) == []
     with app.store.read() as unit:
         assert [consent.withdrawn_on for consent in unit.session.query(Consent).filter_by(party_id=sample.person)] == [

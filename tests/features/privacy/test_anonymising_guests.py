@@ -14,6 +14,7 @@ from secretariat.features.charters.models import Charter, CharterSignature
 from secretariat.features.events.commands.tickets import EditRegistration, ImportParticipants
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.press.models import PressContact
+from secretariat.features.privacy.queries.reminders import load_privacy_reminders
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from tests.helpers.services import dues_sample
 from tests.helpers.services.accounting_sample import set_clock_date
@@ -109,4 +110,4 @@ def test_the_yearly_reminder_counts_people_without_a_record(app: Application, ki
         else:
             charter = unit.add(Charter(title="Charte"))
             unit.add(CharterSignature(charter_id=charter.id, name="Pim Zwolle", is_person=True, signed_on=long_ago))
-    assert app.privacy.reminders().lapsed_count == len(app.privacy.expired_people()) == 1
+    assert app.store.query(load_privacy_reminders, app.today).lapsed_count == len(app.privacy.expired_people()) == 1

@@ -20,6 +20,7 @@ from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Channel, Purpose, State
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
+from secretariat.features.privacy.queries.reminders import load_privacy_reminders
 from secretariat.features.privacy.queries.rows_mentioning_people import PERSONAL_DATA_SPECS, SPECS_BY_TABLE
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
 from secretariat.features.tasks.commands import AddNote
@@ -133,7 +134,7 @@ def test_an_access_request_of_a_guest_or_contact_is_closed_once_the_answer_is_se
     # An answer that is withdrawn before it is sent leaves the request open.
     text = app.member_letters.build_letters([person.id], "data_answer")
     app.outbox.withdraw(queue_mailing(app, text, {person.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org"))
-    assert len(app.privacy.reminders().requests) == 1
+    assert len(app.store.query(load_privacy_reminders, app.today).requests) == 1
 
     (row,) = app.outbox.messages(send_email_to(app, person.id, kind="data_answer"))
     sent = app.outbox.message_content(row.id)
@@ -169,7 +170,7 @@ def test_retention_runs_from_the_last_activity_and_follows_extensions_and_settin
         person for person in app.privacy.expired_people() if person.relationship is not RetentionCategory.PROSPECT
     ]
     assert [person.name for person in lapsed] == ["Anne Ribot", GUEST]
-    assert app.privacy.reminders().lapsed_count == len(app.privacy.expired_people())
+    assert app.store.query(load_privacy_reminders, app.today).lapsed_count == len(app.privacy.expired_people())
 
     # An extension takes them off the list, until it expires too.
     assert_undoable(
@@ -199,9 +200,9 @@ def test_the_home_page_counts_expired_people_only_from_the_next_yearly_review(
     dues_sample.prepare(app)
     resign_member(app, add_person_member(app, "Anne", "Ribot"), date(2024, 2, 1))
     assert len(app.privacy.expired_people()) == 1
-    assert app.privacy.reminders().lapsed_count == 0
+    assert app.store.query(load_privacy_reminders, app.today).lapsed_count == 0
     set_clock_date(clock, date(2028, 1, 1))
-    assert app.privacy.reminders().lapsed_count == 1
+    assert app.store.query(load_privacy_reminders, app.today).lapsed_count == 1
 
 
 @sqlite_only
@@ -241,7 +242,7 @@ def test_a_request_is_due_in_one_month_or_in_three(app: Application) -> None:
     dues_sample.prepare(app)
     request = SaveDataRequest(name="Inconnu", kind=DataSubjectRight.OBJECTION, received_on=date(2027, 1, 31))
     request_id = assert_undoable(app, lambda: app.privacy.save_request(request))
-    assert app.privacy.reminders().requests[0].due_on == date(2027, 2, 28)
+    assert app.store.query(load_privacy_reminders, app.today).requests[0].due_on == date(2027, 2, 28)
 
     app.privacy.save_request(replace(request, id=request_id, is_extended=True))
     assert app.privacy.requests()[0].due_on == date(2027, 4, 30)

@@ -8,6 +8,7 @@ from sqlalchemy import event
 
 from secretariat.application import Application
 from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
+from secretariat.features.privacy.queries.reminders import load_privacy_reminders
 from tests.helpers.services.tickets_sample import prepare_workshop
 
 
@@ -32,7 +33,7 @@ def test_the_count_of_expired_people_does_not_fetch_each_registration(app: Appli
         )
         app.events.add_events_in_bulk([BulkEvent(details=details, registrations=(registration,)) for details in fields])
         fetched.clear()
-        assert app.privacy.reminders().lapsed_count == 0
+        assert app.store.query(load_privacy_reminders, app.today).lapsed_count == 0
         return len(fetched)
 
     event.listen(

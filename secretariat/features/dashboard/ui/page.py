@@ -280,6 +280,7 @@ class HomePage(Page):
         query = LiveQuery(
             self, context, lambda app: read(app, context.to_local_time(app.clock.now())), show_whole, lane="background"
         )
+        query.holds_versions = False
         query.is_shown = lambda: self.isVisible() and not self._is_sending
         self._queries.append(query)
         return query

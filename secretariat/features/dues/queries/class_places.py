@@ -9,8 +9,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.dues.models import WaitingPupil
 from secretariat.features.dues.queries.class_pupils import load_season_pupils
-from secretariat.features.dues.queries.classes import load_schedules
+from secretariat.features.dues.queries.classes import load_schedules, load_stop_days
 from secretariat.features.dues.queries.rates import load_activity_prices
+from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.class_places import ClassPlaces, WaitingRow
 from secretariat.features.dues.rules.classes import NO_PUPILS
 from secretariat.features.members.models import Activity, Membership, Party
@@ -94,3 +95,17 @@ def load_waiting_newcomer_ids(session: Session, party_ids: Collection[int]) -> s
         .where(Membership.state == State.WAITING, ~Party.is_archived, narrow_to_parties(Party.id, party_ids))
     )
     return set(session.scalars(query)).intersection(party_ids)
+
+
+def load_awaited_places(session: Session, today: date) -> list[ClassPlaces]:
+    """Load the classes of this season and the next that have not ended, have a free place and are waited for."""
+    years = session.scalars(select(WaitingPupil.year).distinct().order_by(WaitingPupil.year)).all()
+
+    classes: list[ClassPlaces] = []
+    for year in (year for year in years if year >= load_period(session, today).year):
+        schedules = load_schedules(session, year)
+        ended_ids = {id_ for id_, schedule in schedules.items() if (schedule.ends_on or today) < today}
+        ended_ids.update(load_stop_days(session, today, year))
+        activity_ids = {row.activity_id for row in load_waiting_rows(session, year)} - ended_ids
+        classes += load_class_places(session, today, year, activity_ids)
+    return [places for places in classes if places.has_free_place]

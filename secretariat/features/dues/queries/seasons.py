@@ -8,6 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.classes import load_stop_days
@@ -24,20 +25,23 @@ _LATE_START = timedelta(days=183)
 _DAY = timedelta(days=1)
 
 
-def load_season_draft(session: Session, today: date, year: int | None = None) -> SeasonDraft:
-    """Load the season that starts in ``year``.
+def load_season_to_prepare(session: Session, today: date) -> MembershipPeriod:
+    """Load the next season, or the current one during its first half if its rates were only carried over."""
+    period = load_period(session, today)
+    scale = find_year_scale(session, period)
+    has_past = session.scalar(select(Campaign.id).where(Campaign.year < period.year).limit(1)) is not None
+    is_carried_over = has_past and scale is not None and scale.effective_on < period.starts_on
+    if is_carried_over and today <= period.starts_on + _LATE_START:
+        return period
+    return load_period(session, period.ends_on + _DAY)
 
-    By default that is the next one, or the current one during its first half if its rates were only carried over.
+
+def load_season_draft(session: Session, today: date, year: int | None = None) -> SeasonDraft:
+    """Load the season that starts in ``year``, by default the one to prepare.
+
     A past season without prices starts from the earliest ones.
     """
-    period = load_period(session, date(year, 12, 31) if year else today)
-    if year is None:
-        scale = find_year_scale(session, period)
-        has_past = session.scalar(select(Campaign.id).where(Campaign.year < period.year).limit(1)) is not None
-        is_carried_over = has_past and scale is not None and scale.effective_on < period.starts_on
-        if not is_carried_over or today > period.starts_on + _LATE_START:
-            period = load_period(session, period.ends_on + _DAY)
-
+    period = load_period(session, date(year, 12, 31)) if year else load_season_to_prepare(session, today)
     is_over = period.ends_on < today
     priced = load_priced_season(session, period) if is_over else period
     scale = find_year_scale(session, priced)

@@ -68,11 +68,6 @@ class PaymentShareActions(BaseService):
             if any(command.shares.get(share.debt_id, ZERO) != share.amount for share in draft.shares):
                 _save_shares(unit, payment, draft, command.shares)
 
-    def stranded_advances(self) -> list[StrandedAdvance]:
-        """List the payments that keep an advance while a relative for whom they were made still owes."""
-        with self._store.read() as unit:
-            return load_stranded_advances(unit.session)
-
     def settle_stranded_advance(self, payment_id: int) -> None:
         """Ask whether such a payment's advance pays the relative, and remember the answer. Raises ``NotFoundError``."""
         with self._store.write() as unit:

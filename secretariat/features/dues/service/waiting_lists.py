@@ -1,19 +1,15 @@
 """Read and change the waiting lists of classes."""
 
-from sqlalchemy import select
-
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.dues.models import WaitingPupil
 from secretariat.features.dues.queries.class_places import (
-    load_class_places,
     load_waiting_rows,
 )
-from secretariat.features.dues.queries.classes import load_schedules, load_stop_days
 from secretariat.features.dues.queries.enrolment_form import load_season_offer
 from secretariat.features.dues.queries.season_periods import load_period
-from secretariat.features.dues.rows.class_places import ClassPlaces, WaitingRow
+from secretariat.features.dues.rows.class_places import WaitingRow
 from secretariat.features.dues.service.waiting_pupils import add_waits, end_wait
 from secretariat.features.members.models import Activity, Party
 
@@ -25,22 +21,6 @@ class WaitingListActions(BaseService):
         """Load who waits, class by class and in turn."""
         with self._store.read() as unit:
             return load_waiting_rows(unit.session, year or load_period(unit.session, self._today(unit)).year)
-
-    def awaited_places(self) -> list[ClassPlaces]:
-        """Load the classes of this season and the next that have not ended, have a free place and are waited for."""
-        with self._store.read() as unit:
-            session = unit.session
-            today = self._today(unit)
-            years = session.scalars(select(WaitingPupil.year).distinct().order_by(WaitingPupil.year)).all()
-
-            classes = []
-            for year in (year for year in years if year >= load_period(session, today).year):
-                schedules = load_schedules(session, year)
-                ended_ids = {id_ for id_, schedule in schedules.items() if (schedule.ends_on or today) < today}
-                ended_ids.update(load_stop_days(session, today, year))
-                activity_ids = {row.activity_id for row in load_waiting_rows(session, year)} - ended_ids
-                classes += load_class_places(session, today, year, activity_ids)
-            return [places for places in classes if places.has_free_place]
 
     def add_to_waiting_list(self, party_id: int, activity_id: int, year: int | None = None) -> None:
         """Put a member at the end of a class's list. Raises ``UserError`` if she takes it, or cannot take it."""

@@ -57,7 +57,7 @@ from secretariat.features.events.queries.registrations import (
     load_registration_rows,
     load_registration_states,
 )
-from secretariat.features.events.queries.tickets import load_event_prices, load_registrations_to_refund
+from secretariat.features.events.queries.tickets import load_event_prices
 from secretariat.features.events.queries.venues import load_venues
 from secretariat.features.events.rows.events import (
     EventCardHolder,
@@ -67,7 +67,6 @@ from secretariat.features.events.rows.events import (
     EventSlot,
     ParticipantSuggestion,
     PromotedParticipant,
-    RegistrationBalanceRow,
     RegistrationRow,
     VenueRow,
     YearCounts,
@@ -174,11 +173,6 @@ class EventsService(EventKindActions, RegistrationActions):
         """Return an event's registrations, including cancelled ones, sorted by name."""
         with self._store.read() as unit:
             return load_registration_rows(unit.session, event_id, now=self._store.clock.now())
-
-    def refunds_due(self) -> tuple[RegistrationBalanceRow, ...]:
-        """Return the registrations with money to refund, latest event first."""
-        with self._store.read() as unit:
-            return load_registrations_to_refund(unit.session, self._store.clock.now())
 
     def rows(self, starts: date, ends: date) -> tuple[EventRow, ...]:
         """Return the events that overlap the inclusive date range, ordered by start."""

@@ -29,6 +29,7 @@ from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
 from secretariat.features.meetings.rules.states import Ballot, DocumentState, MeetingState
 
+_MAX_UPCOMING_MEETINGS = 12
 _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
 
 
@@ -83,12 +84,19 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
     )
 
 
-def load_upcoming_meetings(session: Session, today: date, limit: int) -> list[Meeting]:
-    """Load the draft and convened meetings from today on, nearest first."""
+def load_upcoming_plans(session: Session, today: date) -> tuple[MeetingPlan, ...]:
+    """Load the plans, with deadlines, of the upcoming meetings, nearest first."""
+    return tuple(load_meeting_plan(session, meeting, today) for meeting in load_upcoming_meetings(session, today))
+
+
+def load_upcoming_meetings(session: Session, today: date) -> list[Meeting]:
+    """Load the next twelve draft or convened meetings, nearest first."""
     query = select(Meeting).where(
         Meeting.held_on >= today, Meeting.attendance_totals.is_(None), Meeting.state.in_(_UPCOMING_STATES)
     )
-    return list(session.scalars(query.order_by(Meeting.held_on, Meeting.starts, Meeting.id).limit(limit)))
+    return list(
+        session.scalars(query.order_by(Meeting.held_on, Meeting.starts, Meeting.id).limit(_MAX_UPCOMING_MEETINGS))
+    )
 
 
 def load_second_meeting_window(session: Session, meeting: Meeting, today: date) -> SecondMeetingWindow:

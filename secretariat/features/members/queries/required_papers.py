@@ -1,6 +1,6 @@
 """Load the required papers that members lack, for the list, the record, Accueil and the letter."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from datetime import date, timedelta
 from functools import cache, partial
 
@@ -13,15 +13,22 @@ from secretariat.features.members.queries.season_members import load_members_on,
 from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.members import ENDED
 from secretariat.features.members.rules.required_papers import MissingPaper, list_missing_papers
+from secretariat.features.members.season_rows import SeasonMember
 
 
 def load_missing_papers(
-    session: Session, today: date, party_ids: Collection[int] | None = None, *, listed_on: date | None = None
+    session: Session,
+    today: date,
+    party_ids: Collection[int] | None = None,
+    *,
+    listed_on: date | None = None,
+    known_members: Mapping[int, SeasonMember] | None = None,
 ) -> dict[int, tuple[MissingPaper, ...]]:
     """Load by party id what all current members, or the given ones, lack. Those who lack nothing are left out.
 
     A member who has enrolled for the next season needs that season's papers. So does everybody if ``listed_on`` is a
-    day of it. For an earlier day the result is empty, since a record holds only the latest paper.
+    day of it. For an earlier day the result is empty, since a record holds only the latest paper. A caller that has
+    loaded the members of that day, with those to come, passes them as ``known_members``.
     """
     day = listed_on or today
     papers = [field for field in load_extra_fields(session) if field.validity is not None]
@@ -29,7 +36,7 @@ def load_missing_papers(
         return {}
 
     find_season = load_season_finder(session, day)
-    members = load_members_on(session, day, party_ids, with_coming=True)
+    members = known_members or load_members_on(session, day, party_ids, with_coming=True)
 
     next_start = find_season(None).ends_on + timedelta(days=1)
     find_next_season = load_season_finder(session, next_start)

@@ -56,7 +56,7 @@ from secretariat.features.members_tab.queries.list_columns import (
     load_latest_headcounts,
     load_representative_names,
 )
-from secretariat.features.members_tab.rows import OTHER_FIELDS, MemberRow, SharedDue
+from secretariat.features.members_tab.rows import OTHER_FIELDS, MemberRow, MemberSummary, SharedDue
 
 _MAX_SHARED_VALUES = 8_000
 
@@ -74,6 +74,47 @@ def load_member_rows(
     """
     with pause_gc():
         return tuple(_build_member_rows(session, on, archived, is_past, today or on))
+
+
+def has_listed_members(session: Session) -> bool:
+    """Return whether the list of members has a row."""
+    query = _select_in_list_order(Party.id).where(~Party.is_archived).order_by(None)
+    return session.scalar(query.limit(1)) is not None
+
+
+def load_member_summaries(session: Session, today: date) -> list[MemberSummary]:
+    """Load of today's list only what the home page counts, in the same order."""
+    members = _load_listed_members(session, today, archived=False, is_past=False, is_over=False)
+    dues_statuses = load_dues_statuses(session, today, known_members=members)
+    missing_papers = load_missing_papers(session, today, known_members=members)
+    mailboxes = MemberEmailResolver(session, today)
+    reached_ids = load_ids_reached_elsewhere(session, today)
+
+    party = Party.__table__.c
+    membership = Membership.__table__.c
+    query = _select_in_list_order(
+        *party["id", "kind", "name", "email", "postcode", "city"], *membership["id", "state", "joined_on", "left_on"]
+    )
+
+    summaries = []
+    for id_, kind, name, email, postcode, city, *latest_membership in session.execute(query):
+        if id_ not in members:
+            continue
+        member = _apply_latest_membership(members[id_], *latest_membership)
+        contact_email = _get_contact_email(mailboxes, id_, kind, email)
+        summaries.append(
+            MemberSummary(
+                name=name,
+                state=member.state,
+                joined_on=member.joined_on,
+                left_on=member.left_on,
+                is_enrolled=member.is_enrolled,
+                is_to_renew=dues_statuses[id_].is_to_renew,
+                is_unreachable=_is_unreachable(member.state, contact_email, postcode, city, id_ in reached_ids),
+                missing_papers=missing_papers.get(id_, ()),
+            )
+        )
+    return summaries
 
 
 def load_joining_details(session: Session, party_ids: Iterable[int], on: date) -> dict[int, tuple[date | None, str]]:
@@ -96,42 +137,65 @@ def _load_listed_members(
     return listed
 
 
+def _apply_latest_membership(
+    member: SeasonMember, membership_id: int, state: State, joined_on: date | None, left_on: date | None
+) -> SeasonMember:
+    """Count a readmission for a later season at once, and let no clock that is behind bring somebody back."""
+    if member.membership_id == membership_id and state not in ENDED:
+        return member
+    return member._replace(membership_id=membership_id, state=state, joined_on=joined_on, left_on=left_on)
+
+
+def _get_contact_email(mailboxes: MemberEmailResolver, party_id: int, kind: PartyKind, own_email: str) -> str:
+    if kind is PartyKind.PERSON:
+        return mailboxes.get_person_email(party_id, own_email)
+    return mailboxes.get_organisation_email(party_id, own_email)
+
+
+def _is_unreachable(state: State, email: str, postcode: str, city: str, is_reached_elsewhere: bool) -> bool:
+    return state is State.ACTIVE and not (email or (postcode and city) or is_reached_elsewhere)
+
+
+def _select_in_list_order(*columns: Any) -> Select[Any]:
+    """Select columns of each party and of its latest membership, in list order."""
+    party = Party.__table__.c
+    membership = Membership.__table__
+    parties = membership.join(Party.__table__, party.id == membership.c.party_id)
+    return select_current_memberships(*columns).select_from(parties).order_by(party.sort_key, party.id)
+
+
 def _select_listed_columns() -> Select[Any]:
-    """Select each party with its latest membership, in list order. The columns end with ``OTHER_FIELDS``."""
+    """Select the columns of the list, which end with ``OTHER_FIELDS``."""
     # Plain columns: mapped attributes would double the time of this statement.
     party = Party.__table__.c
     membership = Membership.__table__.c
-    return (
-        select_current_memberships(
-            party.id,
-            party.version,
-            party.kind,
-            party.name,
-            party.folded_name,
-            party.sort_key,
-            party.first_name,
-            party.last_name,
-            party.short_name,
-            party.legal_form,
-            party.city,
-            party.postcode,
-            party.departement,
-            party.siret,
-            party.ridet,
-            party.email,
-            party.phone,
-            party.mobile,
-            party.channel,
-            membership.id,
-            membership.number,
-            membership.state,
-            membership.college_id,
-            membership.joined_on,
-            membership.left_on,
-            *(party[name] for name in OTHER_FIELDS),
-        )
-        .join(Party.__table__, party.id == membership.party_id)
-        .order_by(party.sort_key, party.id)
+    return _select_in_list_order(
+        party.id,
+        party.version,
+        party.kind,
+        party.name,
+        party.folded_name,
+        party.sort_key,
+        party.first_name,
+        party.last_name,
+        party.short_name,
+        party.legal_form,
+        party.city,
+        party.postcode,
+        party.departement,
+        party.siret,
+        party.ridet,
+        party.email,
+        party.phone,
+        party.mobile,
+        party.channel,
+        membership.id,
+        membership.number,
+        membership.state,
+        membership.college_id,
+        membership.joined_on,
+        membership.left_on,
+        *(party[name] for name in OTHER_FIELDS),
     )
 
 
@@ -171,7 +235,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
     family_contacts = load_family_contacts(session, today, mailboxes)
     shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
     reached_ids = load_ids_reached_elsewhere(session, on)
-    missing_papers = load_missing_papers(session, today, listed_on=on)
+    missing_papers = load_missing_papers(session, today, listed_on=on, known_members=None if is_past else members)
     image_answers = load_consent_states(session, Purpose.IMAGE)
 
     # Many members have the same values, so compute each result once.
@@ -221,23 +285,16 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
         member = members.pop(id_, None)
         if member is None:
             continue
-        if not is_past and (member.membership_id != membership_id or latest_state in ENDED):
-            # A readmission for a later season counts at once, and a clock that is behind brings nobody back.
-            member = member._replace(
-                membership_id=membership_id, state=latest_state, joined_on=latest_joined_on, left_on=latest_left_on
-            )
+        if not is_past:
+            member = _apply_latest_membership(member, membership_id, latest_state, latest_joined_on, latest_left_on)
 
         state = member.state
         joined_on = member.joined_on
         dues = dues_statuses[id_]
         member_status = compute_status(state, dues.standing)
 
-        if kind is PartyKind.PERSON:
-            contact_email = mailboxes.get_person_email(id_, email)
-        else:
-            contact_email = mailboxes.get_organisation_email(id_, email)
+        contact_email = _get_contact_email(mailboxes, id_, kind, email)
         family_contact = family_contacts.get(id_, NO_FAMILY_CONTACT)
-        is_reached = contact_email or (postcode and city) or id_ in reached_ids
         emails = email if contact_email == email else f"{email}\n{contact_email}"
 
         representative, folded_representative = representative_names.pop(id_, no_representative)
@@ -313,7 +370,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 guardian_phone=guardian_phone,
                 own_email=email,
                 parent_phone=family_contact.phone,
-                is_unreachable=state is State.ACTIVE and not is_reached,
+                is_unreachable=_is_unreachable(state, contact_email, postcode, city, id_ in reached_ids),
                 is_enrolled=member.is_enrolled,
                 is_to_renew=dues.is_to_renew,
                 took_part=is_over and member.is_enrolled,

@@ -14,23 +14,25 @@ import pytest
 from secretariat.core.routes import MembersRoute
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.dashboard.ui.todo_list import TodoList
-from secretariat.features.dues.service.dues import DuesService
-from secretariat.features.events.service.events import EventsService
-from secretariat.features.meetings.planning.service.planning import MeetingPlanningService
+from secretariat.features.dues import dashboard as dues_dashboard
+from secretariat.features.events import dashboard as events_dashboard
+from secretariat.features.meetings import dashboard as meetings_dashboard
 from secretariat.features.members_tab import dashboard as members_dashboard
-from secretariat.features.privacy.service import PrivacyService
+from secretariat.features.privacy import dashboard as privacy_dashboard
 from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.service import TasksService
 from secretariat.shell.ui.main_window import MainWindow
 from secretariat.ui.live_query import LiveQuery
+from tests.helpers.services.accounting_sample import pay
 from tests.helpers.ui.windows import settle
 
 WATCHED = {
     "tasks": TasksService,
-    "year_rows": EventsService,
-    "plans": MeetingPlanningService,
-    "debts_detail": DuesService,
-    "reminders": PrivacyService,
+    "build_events_figure": events_dashboard,
+    "load_upcoming_plans": meetings_dashboard,
+    "load_meeting_todos": meetings_dashboard,
+    "load_debts_detail": dues_dashboard,
+    "load_privacy_reminders": privacy_dashboard,
     "compute_member_figures": members_dashboard,
     "show_items": TodoList,
 }
@@ -63,7 +65,17 @@ def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[s
     demo_window.context.opened.tasks.save_task(SaveTask(text="Réserver la salle"))
     settle(demo_window)
     assert calls["tasks"] == 1
-    assert [calls[name] for name in ("year_rows", "plans", "debts_detail")] == [0, 0, 0]
+    assert [calls[name] for name in ("build_events_figure", "load_upcoming_plans", "load_debts_detail")] == [0, 0, 0]
+
+
+def test_a_part_payment_reloads_the_debts_but_not_the_convocations(
+    calls: Counter[str], demo_window: MainWindow
+) -> None:
+    app = demo_window.context.opened
+    calls.clear()
+    pay(app, app.dues.debts_detail().rows[0].party_id, 10)
+    settle(demo_window)
+    assert (calls["load_debts_detail"], calls["load_meeting_todos"]) == (1, 0)
 
 
 def test_leaving_the_page_drops_the_readings_that_have_not_begun(
@@ -81,7 +93,7 @@ def test_leaving_the_page_drops_the_readings_that_have_not_begun(
     monkeypatch.setattr(MainWindow, "show_opened", leave_at_once)
     window.open_target(str(shutil.copy(demonstration, home / "demo.secretariat")))
     settle(window)
-    assert (calls["plans"], calls["reminders"]) == (0, 0)
+    assert (calls["load_upcoming_plans"], calls["load_privacy_reminders"]) == (0, 0)
 
 
 def test_an_action_does_not_wait_for_the_cards(calls: Counter[str], demo_window: MainWindow) -> None:

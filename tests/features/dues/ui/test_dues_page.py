@@ -17,7 +17,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import DuesRoute, NewPaymentRoute
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.dues.campaign_todos import load_campaign_todos
+from secretariat.features.dues.campaign_todos import load_dues_card
 from secretariat.features.dues.commands import RecordPayment, SetDueFollowUp
 from secretariat.features.dues.routes import (
     LateDuesRoute,
@@ -351,7 +351,7 @@ def test_a_first_call_in_december_proposes_the_coming_year(qtbot: QtBot, app_the
     prepare(app)
     save_scale(app)
     app.store.clock = FixedClock(NOON.replace(month=12, day=30))
-    assert [todo.key for todo in load_campaign_todos(app, app.today)] == ["call-next"]
+    assert [todo.key for todo in load_dues_card(app, app.today).todos] == ["call-next"]
 
     screen = Screen(qtbot, app_theme, app)
     screen.page.go_to(NewCampaignRoute())
@@ -369,7 +369,7 @@ def test_a_first_call_in_december_proposes_the_coming_year(qtbot: QtBot, app_the
     dialog.call_dues()
     screen.settle()
     assert screen.page.season.card.title.text() == "Cotisations 2028"
-    assert [todo.key for todo in load_campaign_todos(app, app.today)] == ["calls"]
+    assert [todo.key for todo in load_dues_card(app, app.today).todos] == ["calls"]
     screen.close()
 
 

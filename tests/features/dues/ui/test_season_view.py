@@ -18,7 +18,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import NewPaymentRoute, Route
 from secretariat.db.change_feed import Changes
-from secretariat.features.dues.campaign_todos import load_campaign_todos
+from secretariat.features.dues.campaign_todos import load_dues_card
 from secretariat.features.dues.commands import CancelDue, RecordPayment, StartSeason
 from secretariat.features.dues.debt_todos import iter_debt_todos
 from secretariat.features.dues.dues_figure import build_dues_figure
@@ -300,7 +300,7 @@ def test_september_keeps_renewals_and_earlier_debts_out_of_what_is_owed(club: Cl
     (late,) = iter_debt_todos(club.app.dues.debts_detail())
     assert flat(late.detail) == "155,00 € en retard"
 
-    renewals = next(todo for todo in load_campaign_todos(club.app, club.app.today) if todo.key == "renewals")
+    renewals = next(todo for todo in load_dues_card(club.app, club.app.today).todos if todo.key == "renewals")
     assert (renewals.title, renewals.urgency) == ("4 adhérents à renouveler", Urgency.TODAY)
 
     club.page.resize(900, 500)
@@ -493,7 +493,7 @@ def test_a_departure_names_the_debt_that_remains(club: Club) -> None:
 
 
 def test_the_home_page_suggests_opening_the_new_season_in_june(club: Club) -> None:
-    assert [todo.title for todo in load_campaign_todos(club.app, club.app.today)] == ["Ouvrir la saison 2027-2028"]
+    assert [todo.title for todo in load_dues_card(club.app, club.app.today).todos] == ["Ouvrir la saison 2027-2028"]
 
 
 def test_enrolling_names_the_activities_in_the_amount(club: Club) -> None:

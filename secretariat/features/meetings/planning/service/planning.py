@@ -9,7 +9,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.base_service import BaseService, today_query_method
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.planning import queries
 from secretariat.features.meetings.planning.agenda_creation import insert_suggestions
@@ -23,8 +23,6 @@ from secretariat.features.meetings.rules.states import SERIES, MeetingState, for
 from secretariat.features.meetings.service_base import check_agenda_not_fixed, check_meeting_editable
 from secretariat.features.meetings.text.meeting_phrases import format_article
 from secretariat.formats.icalendar_writer import write_calendar
-
-_MAX_UPCOMING_MEETINGS = 12
 
 
 class NoSuggestionError(UserError):
@@ -42,17 +40,12 @@ class SecondMeetingTooEarlyError(UserError):
 class MeetingPlanningService(BaseService):
     """Compute deadlines, suggest agenda items and call second meetings."""
 
+    plans = today_query_method(queries.load_upcoming_plans)
+
     def plan(self, meeting_id: int) -> MeetingPlan:
         """Return the deadlines of a meeting and the agenda items that still need preparing."""
         with self._store.read() as unit:
             return queries.load_meeting_plan(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
-
-    def plans(self) -> tuple[MeetingPlan, ...]:
-        """Return the plans, with deadlines, of the upcoming meetings, nearest first."""
-        with self._store.read() as unit:
-            today = self._today(unit)
-            meetings = queries.load_upcoming_meetings(unit.session, today, _MAX_UPCOMING_MEETINGS)
-            return tuple(queries.load_meeting_plan(unit.session, meeting, today) for meeting in meetings)
 
     @document_language()
     def export_calendar(self, target: Path, meeting_ids: Sequence[int] | None = None) -> int:
@@ -63,7 +56,7 @@ class MeetingPlanningService(BaseService):
         with self._store.read() as unit:
             today = self._today(unit)
             if meeting_ids is None:
-                meetings = queries.load_upcoming_meetings(unit.session, today, _MAX_UPCOMING_MEETINGS)
+                meetings = queries.load_upcoming_meetings(unit.session, today)
             else:
                 meetings = [unit.get(Meeting, meeting_id) for meeting_id in meeting_ids]
 
