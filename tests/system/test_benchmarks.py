@@ -12,9 +12,11 @@ from schwifty import IBAN
 from stdnum.fr import siret
 
 from benchmarks.__main__ import main
+from benchmarks.command_costs import Cost
 from benchmarks.data import make_members_csv
 from benchmarks.rows import ROWS
 from benchmarks.runner import ROOT, Figure, Runner
+from benchmarks.sweep import list_flags
 from secretariat.core.catalogues import compiled_name
 from secretariat.core.identifier_validation import check_iban, check_siret
 
@@ -97,3 +99,13 @@ def test_generated_identifiers_are_valid_for_the_program_and_the_baseline(tmp_pa
     for row in rows:
         assert check_siret(row["SIRET"]) == row["SIRET"] == siret.validate(row["SIRET"])
         assert check_iban(row["IBAN"]) == row["IBAN"] == str(IBAN(row["IBAN"], validate_bban=True))
+
+
+@pytest.mark.parametrize(
+    ("seconds", "repeats", "flags"),
+    [(9, 5, []), (11, 5, ["GROWS"]), (21, 5, ["SLOW", "GROWS"]), (9, 2000, ["REPEATS"])],
+)
+def test_the_sweep_flags_what_misses_a_target(seconds: float, repeats: int, flags: list[str]) -> None:
+    small = Cost(seconds=1, statements=50, repeats=5)
+    large = Cost(seconds=seconds, statements=45 + repeats, repeats=repeats)
+    assert list_flags({200: small, 2000: large}) == flags

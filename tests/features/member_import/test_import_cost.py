@@ -5,12 +5,12 @@ from datetime import date
 from itertools import product
 
 import pytest
-from sqlalchemy import event
 
 from secretariat.application import Application
 from secretariat.db.pipeline import Pipeline
 from tests.helpers.family_club import FamilyClub
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
+from tests.helpers.sql_statements import count_statements
 
 FAMILY_NAMES = [
     "".join(parts)
@@ -31,16 +31,8 @@ def build_list(family_names: list[str], competitors: list[str]) -> bytes:
     return "\n".join(lines).encode()
 
 
-def count_statements(app: Application, content: bytes, year: int) -> Counter[str]:
-    statements = Counter[str]()
-
-    def count(_connection: object, _cursor: object, statement: str, *_more: object) -> None:
-        statements[statement] += 1
-
-    event.listen(app.store.engine, "before_cursor_execute", count)
-    import_members_list(app, content, year=year)
-    event.remove(app.store.engine, "before_cursor_execute", count)
-    return statements
+def count_import(app: Application, content: bytes, year: int) -> Counter[str]:
+    return count_statements(app, lambda: import_members_list(app, content, year=year))
 
 
 def test_families_take_under_three_statements_a_line_in_each_season(
@@ -48,12 +40,12 @@ def test_families_take_under_three_statements_a_line_in_each_season(
 ) -> None:
     monkeypatch.setattr(Pipeline, "is_strict", False)
     club = FamilyClub(app)
-    first = count_statements(app, build_list(FAMILY_NAMES[:130], []), 2026)
+    first = count_import(app, build_list(FAMILY_NAMES[:130], []), 2026)
     assert len(app.members.member(app.overview.rows()[0].id).household) == 2
 
     club.open_next_season()
     club.go_to(date(2027, 9, 10))
-    second = count_statements(app, build_list(FAMILY_NAMES[20:], FAMILY_NAMES[20:100]), 2027)
+    second = count_import(app, build_list(FAMILY_NAMES[20:], FAMILY_NAMES[20:100]), 2027)
     assert len(app.overview.rows()) == 300
 
     assert first.total() < 3 * 260, first.most_common(3)
@@ -69,7 +61,7 @@ def test_orders_take_under_three_statements_a_line(app: Application, monkeypatch
         for rank, name in enumerate(names)
     ]
 
-    statements = count_statements(app, build_members_list(*orders), 2026)
+    statements = count_import(app, build_members_list(*orders), 2026)
 
     assert len(app.dues.payments()) == len(orders)
     assert statements.total() < 3 * len(orders), statements.most_common(3)
