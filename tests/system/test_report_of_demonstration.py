@@ -133,7 +133,8 @@ _COUNTS = {
     "collected": "sum(paid) FROM owed WHERE year = :year",
     "collection": "sum(paid), sum(called) FROM owed WHERE year = :year",
     "subsidies": "sum(amount) FROM received",
-    "grant_share": "sum(amount), (SELECT sum(amount) FROM earned WHERE kind = 'income') FROM received",
+    "grant_share": """sum(amount), (SELECT sum(amount) FROM earned WHERE kind = 'income')
+        FROM earned WHERE id = (SELECT id FROM finance_category WHERE key = 'grants')""",
     "funder:": "funder_id, sum(amount) FROM received GROUP BY 1",
     "due:": "category_id, sum(paid) FROM owed WHERE year = :year GROUP BY 1",
 }

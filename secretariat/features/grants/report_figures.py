@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 from decimal import Decimal
@@ -23,12 +24,15 @@ from secretariat.features.annual_report.rules import FigureSourceLine, FigureUni
 from secretariat.features.annual_report.text import format_bullets, format_entry
 from secretariat.features.association.queries import load_association
 from secretariat.features.grants import FEATURE
-from secretariat.features.grants.models import Grant
+from secretariat.features.grants.models import Funder, Grant
 from secretariat.features.grants.queries import load_grant_income
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantPaymentRow
 from secretariat.features.grants.rules import AidType
+from secretariat.features.ledger.queries.accounts import load_category_id
+from secretariat.features.ledger.queries.entries import load_entries, load_period_basis
 from secretariat.features.ledger.queries.financial_report import load_category_totals
+from secretariat.features.ledger.rules.entries import PostingTarget, TargetKind
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
@@ -52,6 +56,34 @@ def _load_received(session: Session, span: AccountingPeriod) -> list[GrantPaymen
     return received
 
 
+def _count_share(session: Session, span: AccountingPeriod) -> Iterator[CountedFigure]:
+    """Yield the share of public grants in a period's income, both on the basis of the financial report."""
+    category_id = load_category_id(session, CategoryKey.GRANTS)
+    basis = load_period_basis(session, span.last_on)
+    earned: defaultdict[int | None, Decimal] = defaultdict(Decimal)  # by grant id
+    for entry in load_entries(session, basis, span.last_on, first_on=span.first_on, category_ids=(category_id,)):
+        for posting in entry.postings:
+            if posting.target == PostingTarget(TargetKind.CATEGORY, category_id):
+                earned[posting.grant_id] -= posting.amount
+
+    public = select(Grant.id, Funder.name, Grant.purpose).join(Funder).where(Grant.aid == AidType.MONEY)
+    lines = [
+        FigureSourceLine(join_details(funder, purpose), "subsidy", grant_id, amount=to_hundredths(earned[grant_id]))
+        for grant_id, funder, purpose in session.execute(public.order_by(Grant.id))
+        if earned[grant_id]
+    ]
+    if earned[None]:
+        lines.append(FigureSourceLine(_("Other funders"), amount=to_hundredths(earned[None])))
+    if not lines:
+        return
+
+    share = build_sum_figure("grant_share", lines)
+    totals = load_category_totals(session, span)
+    income = to_hundredths(sum((amount for row, amount in totals.items() if row.kind is CategoryKind.INCOME), ZERO))
+    if 0 < share.value < income:  # with no other income in the file, the share would always be 100 %
+        yield share._replace(whole=income)
+
+
 def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
     """Yield the grants received in a period: total, share of all income, and by funder."""
     received = _load_received(context.session, span)
@@ -65,17 +97,8 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
         )
         for receipt in received
     }
-    grants = build_sum_figure("subsidies", lines.values())
-    yield grants
-
-    if received:
-        totals = load_category_totals(context.session, span)
-        income = {row: amount for row, amount in totals.items() if row.kind is CategoryKind.INCOME}
-        other = sum((amount for row, amount in income.items() if row.key is not CategoryKey.GRANTS), ZERO)
-        if other > 0:  # with no other income in the file, the share would always be 100 %
-            # On an accrual basis, a grant received may be the income of another year.
-            whole = max(to_hundredths(sum(income.values(), ZERO)), grants.value + to_hundredths(other))
-            yield grants._replace(key="grant_share", whole=whole)
+    yield build_sum_figure("subsidies", lines.values())
+    yield from _count_share(context.session, span)
 
     funder_ids = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
 
@@ -111,7 +134,7 @@ REPORT_CONTRIBUTION = ReportContribution(
         "grant_share": Indicator(
             ReportCard.MONEY,
             N_("Share of grants"),
-            N_("Grants received as a share of all the income of the period."),
+            N_("Public grants as a share of all income, both counted as in the financial report."),
             FigureUnit.RATE,
             FigureUnit.MONEY,
         ),

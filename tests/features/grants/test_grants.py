@@ -105,6 +105,20 @@ def test_a_grant_paid_in_two_parts_is_in_the_accounts_and_in_the_activity_report
     assert [app.annual_report.report(year).value("subsidies") for year in (2026, 2027)] == [300_000, 200_000]
 
 
+def test_the_share_of_grants_counts_public_grants_as_the_income_does(app: Application) -> None:
+    id_ = granted(app, 7200)
+    pay(app, id_, 3600)
+    pay(app, id_, 3600, date(2027, 2, 1))
+    granted(app, 1000, aid=AidType.OTHER, funder="Fondation")
+    book(app, 300, CategoryKey.GRANTS)
+    book(app, 1500, CategoryKey.SERVICES)
+    book(app, 2000, CategoryKey.SERVICES, date(2027, 2, 1))
+
+    shares = [app.annual_report.report(year).get("grant_share") for year in (2026, 2027)]
+
+    assert [share and (share.value, share.whole) for share in shares] == [(750_000, 1_000_000), None]
+
+
 @pytest.mark.parametrize(
     ("field", "values"),
     [
