@@ -19,6 +19,7 @@ from secretariat.features.accounts_tab.transaction_rows import (
 from secretariat.features.ledger.models import (
     Account,
     Invoice,
+    Receivable,
     ReceivableAdjustment,
     Split,
     Transaction,
@@ -124,6 +125,7 @@ def iter_vat_rows(session: Session, today: date) -> Iterator[ReceivableRow]:
     sources = (
         select(Invoice.id).where(Invoice.tax != 0),
         select(ReceivableAdjustment.id).where(ReceivableAdjustment.kind == AdjustmentKind.VAT),
+        select(Receivable.id).where(Receivable.taxation.is_not(None)),
     )
     if not any(session.scalar(source.limit(1)) for source in sources):
         return

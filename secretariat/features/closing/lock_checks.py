@@ -85,7 +85,8 @@ class _FactExtractor:
     def iter_receivable_facts(self, row: _RowValues) -> Iterator[_Fact]:
         if row.kind in (ReceivableKind.CREDIT, ReceivableKind.VAT):  # these have no amount of their own
             return
-        subject = (row.id, row.booked_to or row.party_id, row.finance_category_id, row.event_id, row.activity_id)
+        party_id = row.booked_to or row.party_id
+        subject = (row.id, party_id, row.finance_category_id, row.event_id, row.activity_id, row.taxation)
         yield _Fact(row.called_on, (subject, row.reference, row.amount), "called_on")
         yield _Fact(max(row.called_on, row.starts_on), row.id)
         yield _Fact(row.cancelled_on, (row.id, row.is_withdrawn, row.is_corrected))

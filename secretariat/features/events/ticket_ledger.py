@@ -135,7 +135,7 @@ class TicketLedger:
     def sync(self, condition: ColumnElement[bool], changed_on: date | None = None, *, may_ask: bool = False) -> None:
         """Make the receivables of the matching registrations say what is owed, by whom and when.
 
-        Raises ``InvoiceImmutableError`` if that changes the price or the debtor of an invoiced place.
+        Raises ``InvoiceImmutableError`` if that raises the price or changes the debtor of an invoiced place.
         """
         adjustments = select(func.coalesce(func.sum(ReceivableAdjustment.amount), 0, type_=Cents)).where(
             ReceivableAdjustment.receivable_id == TicketReceivable.id, ReceivableAdjustment.is_automatic
@@ -161,7 +161,7 @@ class TicketLedger:
 
             on = receivable.called_on
             if has_history:
-                self._release_invoice(receivable, owed)
+                self._lower_invoice(row, receivable, former, owed)
                 on = self._load_last_change_date(receivable)
             if changed_on is not None:
                 on = changed_on
@@ -356,7 +356,8 @@ class TicketLedger:
         """Update a receivable's text, debtor, dates and category, as far as the lock allows."""
         event = self._load_event(row.event_id)
         receivable.description = _describe(event, row)
-        receivable.taxation = event.taxation
+        if receivable.taxation is not event.taxation and self._is_unlocked(receivable):
+            receivable.taxation = event.taxation
 
         party_id = _get_debtor_id(row)
         if party_id != receivable.party_id:
@@ -389,13 +390,15 @@ class TicketLedger:
             receivable.booked_to = receivable.booked_to or receivable.party_id
             receivable.party_id = party_id
 
-    def _release_invoice(self, receivable: TicketReceivable, owed: Decimal) -> None:
-        """Take off its invoice a place that is no longer owed, and refuse any other change to an invoiced one."""
-        if owed:
+    def _lower_invoice(self, row: Registration, receivable: TicketReceivable, former: Decimal, owed: Decimal) -> None:
+        """Credit on its invoice what a place no longer owes, and refuse to raise an invoiced one."""
+        # What an earlier credit note took off is a manual adjustment, which the new price replaces.
+        invoiced = former + min(self._sum_manual_adjustments(receivable.id), ZERO)
+        if owed > invoiced:
             check_not_invoiced(self._unit, receivable)
-        else:
-            amount, _paid = load_amount_and_paid(self._session, receivable.id)
-            credit_active_invoice(self._unit, receivable, _("Place cancelled"), decrease=amount)
+        elif owed < invoiced:
+            reason = _("Price changed") if owed == row.price else _("Place cancelled")
+            credit_active_invoice(self._unit, receivable, reason, decrease=invoiced - owed)
 
     def _adjust_to_price(self, receivable: TicketReceivable, former: Decimal, owed: Decimal, on: date) -> None:
         """Follow a new price or state. That ends a waiver, and a kept amount stays only as far as it is overpaid."""

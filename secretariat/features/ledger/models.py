@@ -178,7 +178,7 @@ class Receivable(Record):
     # It was cancelled as a mistake, or by a credit note.
     is_corrected: Mapped[bool] = mapped_column(default=False, server_default=false())
     renewed_on: Mapped[date | None] = mapped_column(default=None)  # of a due made before its season
-    # The tax in the price of a sale or a place, if it was typed before tax. That of a due is its scale's.
+    # The tax in its price, if it was typed before tax. It follows its event or its scale until it is locked.
     taxation: Mapped[Taxation | None] = mapped_column(EnumType(Taxation), default=None)
     bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
     receipt_name: Mapped[str] = mapped_column(default="", server_default="")

@@ -40,7 +40,7 @@ def describe_basis(report: FinancialReport) -> str:
     if report.opening.credits or report.credits:
         sentences.append(_("A credit counts only once it is used."))
     if report.has_tax:
-        sentences.append(_("Invoiced income is shown before tax; other income and expenses include any tax."))
+        sentences.append(_("Income invoiced or priced before tax is shown before tax; the rest includes any tax."))
     return " ".join(sentences)
 
 

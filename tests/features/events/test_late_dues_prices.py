@@ -141,9 +141,9 @@ def test_an_invoiced_place_is_credited_and_gets_the_member_price_if_the_user_agr
     app: Application, place: RegistrationRow
 ) -> None:
     invoice(app, place)
-    with answering(lambda question: "Atelier Brume" in question.text and "45,00" in question.text):
+    with answering(lambda asked: not asked.needs_consent and "Atelier Brume" in asked.text and "45,00" in asked.text):
         pay_dues(app, place, ON_TIME)
-    assert (again(app, place).left, again(app, place).is_invoiced) == (45, False)
+    assert (again(app, place).left, again(app, place).is_invoiced) == (45, True)
 
 
 def test_paying_part_of_late_dues_does_not_raise_a_price(app: Application, earlier_place: RegistrationRow) -> None:

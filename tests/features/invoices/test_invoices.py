@@ -629,12 +629,12 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
         assert "cotisation" not in text.lower()
     assert b"20270610" in letters.build_factur_x(letters.addressees[0])
 
-    # The price of the invoiced place cannot change.
-    cheaper = EditRegistration(
-        registration_id=place.id, version=place.version, name=place.name, organisation_name="Écume", price=Decimal(5)
+    # The price of the invoiced place cannot rise.
+    dearer = EditRegistration(
+        registration_id=place.id, version=place.version, name=place.name, organisation_name="Écume", price=Decimal(500)
     )
     with pytest.raises(InvoiceImmutableError):
-        app.tickets.edit_registration(cheaper)
+        app.tickets.edit_registration(dearer)
 
     app.events.cancel_registration(place.id)
     assert list_invoice_numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
@@ -787,12 +787,12 @@ def test_colleagues_share_an_invoice_that_is_lowered_when_one_withdraws(
     assert flat(invoice.lines[1][0]).startswith("Stage – Luc Roy, du 1er juin 2027 au 2 juin 2027")
     assert invoice_place(app, ana) == invoice
 
-    # The price of a place cannot change while it is invoiced.
-    cheaper = EditRegistration(
-        registration_id=luc.id, version=luc.version, name=luc.name, organisation_name="Écume", price=Decimal(5)
+    # The price of a place cannot rise while it is invoiced.
+    dearer = EditRegistration(
+        registration_id=luc.id, version=luc.version, name=luc.name, organisation_name="Écume", price=Decimal(500)
     )
     with pytest.raises(InvoiceImmutableError):
-        app.tickets.edit_registration(cheaper)
+        app.tickets.edit_registration(dearer)
 
     # Ana's withdrawal credits her place, and Luc's stays on the invoice.
     commits: list[Changes] = []

@@ -12,6 +12,7 @@ from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.dues.commands import AddDueLines, RecordPayment, SaveEnrolment
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, LowerInvoice
@@ -26,6 +27,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.dues_letters_sample import create_debtors, pay, read_letter_texts
+from tests.helpers.services.events import edited
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
 pytestmark = pytest.mark.both_databases
@@ -226,6 +228,60 @@ def test_a_cancelled_registration_leaves_the_other_places_on_their_invoice(
     invoiced = {place.id for place in app.events.registrations(places[0].event_id) if place.is_invoiced}
     assert invoiced == {places[0].id, places[2].id}
     assert read_vat(app, AccountingBasis.ACCRUAL, date(2027, 12, 31)) == 40
+
+
+def set_price(app: Application, place: RegistrationRow, price: int) -> None:
+    (row,) = (row for row in app.events.registrations(place.event_id) if row.id == place.id)
+    app.tickets.edit_registration(
+        EditRegistration(
+            registration_id=row.id, version=row.version, name=row.name, organisation_name="Écume", price=Decimal(price)
+        )
+    )
+
+
+def test_a_lower_price_typed_for_a_place_lowers_its_invoice_from_that_day(
+    app: Application, places: list[RegistrationRow], clock: FixedClock
+) -> None:
+    clock.instant += timedelta(days=400)
+
+    set_price(app, places[1], 90)
+
+    invoice, note = list_documents(app)
+    assert (invoice.remainder, note.total, note.reason) == (330, 30, "Prix modifié")
+    assert [place.left for place in app.events.registrations(places[0].event_id)] == [120, 90, 120]
+    assert [read_vat(app, AccountingBasis.ACCRUAL, day) for day in (app.today - timedelta(1), app.today)] == [60, 55]
+
+
+def test_a_lower_price_credits_only_what_an_earlier_note_left(app: Application, places: list[RegistrationRow]) -> None:
+    lower(app, 20, places[0])
+
+    set_price(app, places[0], 90)
+
+    assert [row.total for row in list_documents(app)] == [360, 20, 10]
+    assert app.events.registrations(places[0].event_id)[0].left == 90
+
+
+def test_the_price_of_an_invoiced_place_stays_if_the_note_is_refused(
+    app: Application, places: list[RegistrationRow]
+) -> None:
+    with answering(lambda question: question.needs_consent), pytest.raises(OperationCancelledError):
+        set_price(app, places[0], 90)
+
+    assert len(list_documents(app)) == 1
+    assert app.events.registrations(places[0].event_id)[0].price == 120
+
+
+@pytest.mark.parametrize(("price", "credited", "is_active"), [(90, 90, True), (150, 360, False)])
+def test_a_new_price_of_an_event_cancels_an_invoice_only_if_it_is_higher(
+    app: Application, places: list[RegistrationRow], price: int, credited: int, is_active: bool
+) -> None:
+    prices = {"member_price": Decimal(price), "guest_price": Decimal(price)}
+    with answering(lambda question: not question.needs_consent):
+        app.events.edit_event(edited(app, places[0].event_id, kind=EventKind.TRAINING, **prices))
+
+    invoice, note = list_documents(app)
+    assert (note.total, invoice.is_active) == (credited, is_active)
+    assert [place.left for place in app.events.registrations(places[0].event_id)] == [price] * 3
 
 
 def test_a_cancelled_event_gives_an_invoice_one_credit_note(app: Application, places: list[RegistrationRow]) -> None:

@@ -1,4 +1,4 @@
-"""Find the income of a period that counts with its tax, because only an invoice takes the tax out."""
+"""Find the income of a period that counts with its tax, for want of an invoice or of a price typed before tax."""
 
 from __future__ import annotations
 
@@ -38,6 +38,7 @@ def iter_uninvoiced_issues(session: Session, span: AccountingPeriod) -> Iterator
             Receivable.kind != ReceivableKind.GRANT,
             Receivable.id.not_in(select_invoiced_on(span.last_on)),
             Receivable.id.not_in(with_tax_line),
+            Receivable.taxation.is_(None),
         )
         .order_by(Receivable.id)
     )

@@ -24,6 +24,7 @@ from secretariat.features.dues.models import (
     Enrolment,
     EnrolmentActivity,
     Instalment,
+    Scale,
     StoredShare,
 )
 from secretariat.features.dues.queries.due_states import DueState, compute_new_total, load_due_states
@@ -72,10 +73,12 @@ def insert_dues(
 
     # The date of a call is typed by the user, who is told if it is locked.
     open_on = date.min if terms.origin is DuesOrigin.CALL else load_first_unlocked_date(unit.session)
+    campaign = _get_or_create_campaign(unit, terms, open_on)
     common = {
         "kind": ReceivableKind.DUE,
         "finance_category_id": load_category_id(unit.session, CategoryKey.DUES),
-        "campaign_id": _get_or_create_campaign(unit, terms, open_on).id,
+        "campaign_id": campaign.id,
+        "taxation": unit.session.scalar(select(Scale.taxation).filter_by(id=campaign.scale_id)),
         "origin": terms.origin,
         "renewed_on": terms.renewed_on,
     }

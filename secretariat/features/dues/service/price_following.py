@@ -10,8 +10,8 @@ from sqlalchemy import select
 from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_today
-from secretariat.features.dues.models import Campaign, Enrolment
+from secretariat.features.association.queries import load_first_unlocked_date, load_today
+from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.due_states import select_received
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
@@ -24,8 +24,8 @@ from secretariat.features.dues.service.price_backdating import (
 )
 from secretariat.features.dues.service.record_following import list_open_years
 from secretariat.features.dues.service.repricing import Repricing
-from secretariat.features.ledger.models import Payment, Split
-from secretariat.features.ledger.queries.conditions import original_payment_id
+from secretariat.features.ledger.models import Payment, Split, Transaction
+from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
 
 
 @contextmanager
@@ -49,6 +49,16 @@ def following_prices(unit: WriteUnit, named_year: int | None = None) -> Iterator
         _follow_season(unit, former, is_past=former.terms.year == past_year)
 
 
+def _follow_taxation(unit: WriteUnit, campaign: Campaign) -> None:
+    """Give the tax of a season's scale to its dues, except those that were called or paid in a locked period."""
+    taxation = unit.get(Scale, campaign.scale_id).taxation
+    open_on = load_first_unlocked_date(unit.session)
+    paid_when_locked = select_splits(Split.id).where(Split.receivable_id == Due.id, Transaction.booked_on < open_on)
+    query = select(Due).where(Due.campaign_id == campaign.id, Due.taxation.is_distinct_from(taxation))
+    for due in unit.session.scalars(query.where(Due.called_on >= open_on, ~paid_when_locked.exists())).all():
+        due.taxation = taxation
+
+
 def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> None:
     terms = load_season_terms(unit.session, former.terms.today, former.terms.year)
     prices = SeasonPrices(unit.session, terms)
@@ -56,6 +66,7 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
     if campaign is not None and terms.scale_id is not None:
         campaign.scale_id = terms.scale_id
         campaign.prorata = terms.prorata
+        _follow_taxation(unit, campaign)
 
     repriced_ids = {id_ for id_ in prices.lines if _list_amounts(prices, id_) != _list_amounts(former, id_)}
     if prices.measure is not former.measure:

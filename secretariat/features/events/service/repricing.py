@@ -138,7 +138,8 @@ def _apply_changes(
         unit.notices.append(reason)
     _announce(unit, following, len(unchanged))
     for place, price, _is_fixed in following:
-        if place.receivable_id is not None and place.receivable_id in invoiced_ids:
+        # A lower price gets its partial credit note when it is booked.
+        if price > place.price and place.receivable_id is not None and place.receivable_id in invoiced_ids:
             credit_active_invoice(unit, unit.get(TicketReceivable, place.receivable_id), _("Price changed"))
         if place.state is RegistrationState.CANCELLED:
             ledger.correct_cancelled_price(place, price)

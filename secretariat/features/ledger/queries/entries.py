@@ -166,6 +166,7 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
             receivable.starts_on,
             receivable.cancelled_on,
             receivable.is_withdrawn | receivable.is_corrected,
+            receivable.taxation,
         )
         .outerjoin_from(Receivable.__table__, Transaction.__table__, payment.id == receivable.payment_id)
         .where(*conditions)

@@ -12,6 +12,7 @@ import msgspec
 
 from secretariat.core.money import Currency, round_half_up
 from secretariat.core.structs import Struct
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO, BookFigure, ReceivableKind, TransactionKind
 
 
@@ -170,6 +171,7 @@ class ReceivableHistory(Struct):
     earned_on: date
     cancelled_on: date | None
     is_withdrawn: bool  # cancelled without being given up
+    taxation: Taxation | None = None  # if its price was typed before tax
     changes: list[AmountChange] = msgspec.field(default_factory=list)
     invoices: list[InvoiceIssue] = msgspec.field(default_factory=list)
     splits: list[BookedSplit] = msgspec.field(default_factory=list)
@@ -203,11 +205,13 @@ class ReceivableHistory(Struct):
         """Return the adjusted amount on a date; zero before its call and from its cancellation."""
         return self.compute_amount(on) if self.called_on <= on < (self.cancelled_on or date.max) else ZERO
 
-    def compute_tax(self, on: date, amount: Decimal) -> Decimal:
-        """Return the VAT included in an amount on a date: that of the invoice in force, or else of the adjustments."""
+    def compute_tax(self, on: date, amount: Decimal, currency: Currency) -> Decimal:
+        """Return the VAT in an amount on a date: that of the invoice in force, the adjustments or else the price."""
         tax = next((invoice.tax for invoice in reversed(self.invoices) if invoice.on <= on), None)
         if tax is None:
             tax = sum((change.amount for change in self.changes if change.is_tax and change.on <= on), ZERO)
+            if not tax and self.taxation is not None and amount > 0:
+                tax = amount - self.taxation.remove_tax(amount, currency)
 
         # The tax never exceeds the amount, and both are negative for a bill. A cancelled debt that was settled outside
         # the accounts is negative too, and has no tax.
@@ -216,7 +220,7 @@ class ReceivableHistory(Struct):
     def compute_paid_tax(self, on: date, paid: Decimal, currency: Currency) -> Decimal:
         """Return the share of VAT in what is paid on a date."""
         amount = self.compute_amount(on)
-        tax = self.compute_tax(on, amount)
+        tax = self.compute_tax(on, amount, currency)
         return round_half_up(tax * paid / amount, currency) if abs(paid) < abs(amount) else tax
 
     def list_causes(self) -> dict[date, EntryCause]:

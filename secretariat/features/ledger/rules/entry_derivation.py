@@ -121,7 +121,8 @@ def _post_as_paid(
         return []
 
     category = PostingTarget(TargetKind.CATEGORY, receivable.category_id)
-    if not receivable.invoices and not receivable.changes and not receivable.is_advance(receivable.splits[0].on):
+    is_plain = not (receivable.invoices or receivable.changes or receivable.taxation)
+    if is_plain and not receivable.is_advance(receivable.splits[0].on):
         for split in receivable.splits:
             postings_by_split[split.id] = [receivable.build_posting(category, -split.amount)]
         return []
@@ -163,8 +164,8 @@ def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings
     """Yield an entry for each change in what a receivable owes or earns, and for each invoice and credit note."""
     debt = receivable.debt_target
     category = PostingTarget(TargetKind.CATEGORY, receivable.category_id)
-    is_unchanged = not (receivable.changes or receivable.invoices or receivable.cancelled_on)
-    if is_unchanged and receivable.earned_on <= receivable.called_on:
+    is_plain = not (receivable.changes or receivable.invoices or receivable.cancelled_on or receivable.taxation)
+    if is_plain and receivable.earned_on <= receivable.called_on:
         if amount := receivable.amount:  # by far the commonest case
             yield receivable.build_entry(receivable.called_on, EntryCause.CALLED, ((debt, amount), (category, -amount)))
         return
@@ -175,7 +176,7 @@ def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings
     causes = receivable.list_causes()
     before = _AccrualBalances()
     for on in sorted(causes):
-        steps = _list_accrual_steps(receivable, on, before, settings.years)
+        steps = _list_accrual_steps(receivable, on, before, settings)
         for step in steps:
             now = _compute_accrual_balances(step, is_earned=on >= receivable.earned_on)
             invoice = step.invoice
@@ -194,13 +195,13 @@ def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings
 
 
 def _list_accrual_steps(
-    receivable: ReceivableHistory, on: date, before: _AccrualBalances, years: FinancialYears
+    receivable: ReceivableHistory, on: date, before: _AccrualBalances, settings: EntrySettings
 ) -> list[_AccrualStep]:
     """List a step for each of a day's invoices and credit notes, or else one. The last gives that day's balances."""
     owed = receivable.compute_owed(on)
-    tax = receivable.compute_tax(on, owed)
+    tax = receivable.compute_tax(on, owed, settings.currency)
     lost = before.bad_debts
-    if _is_given_up_late(receivable, on, years):
+    if _is_given_up_late(receivable, on, settings.years):
         net_before = before.debt + before.vat
         lost += max(ZERO, net_before - (owed - tax))
 
