@@ -58,7 +58,8 @@ earned AS (
     WHERE day BETWEEN :first AND :last),
 received AS (
     SELECT funder_id, split.amount FROM split JOIN ledger_transaction ON ledger_transaction.id = transaction_id
-    LEFT JOIN receivable ON receivable.id = receivable_id LEFT JOIN funding_grant ON funding_grant.id = grant_id
+    LEFT JOIN receivable ON receivable.id = receivable_id
+    LEFT JOIN funding_grant ON funding_grant.id = receivable.grant_id
     WHERE booked_on BETWEEN :first AND :last AND (aid IN ('money', 'de_minimis')
     OR split.category_id = (SELECT id FROM finance_category WHERE key = 'grants'))),
 hours AS (SELECT * FROM volunteer_hours WHERE given_on BETWEEN :first AND :last)
