@@ -15,19 +15,23 @@ from secretariat.features.events.commands.events import CreateEvent, RegisterPar
 from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import EventKind
+from secretariat.features.events.ui.shared.event_text import format_prices
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, LowerInvoice
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.queries.allocations import load_credits
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
-from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind
+from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind, CategoryKey
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import create_debtors, pay, read_letter_texts
 from tests.helpers.services.events import edited
+from tests.helpers.services.grants import category_id
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
 pytestmark = pytest.mark.both_databases
@@ -289,3 +293,20 @@ def test_a_cancelled_event_gives_an_invoice_one_credit_note(app: Application, pl
 
     invoice, note = list_documents(app)
     assert (note.cancels, note.lowers, note.total, note.lines) == (invoice.number, "", 360, invoice.lines)
+
+
+def test_the_result_shown_on_an_event_leaves_out_the_tax(
+    app: Application, members: dict[str, int], places: list[RegistrationRow]
+) -> None:
+    event_id = places[0].event_id
+    paid = Decimal(120)
+    allocation = dict.fromkeys(filter(None, [places[0].receivable_id]), paid)
+    app.dues.record_payment(
+        RecordPayment(party_id=members["Écume"], amount=paid, paid_on=app.today, allocation=allocation)
+    )
+    rent = SplitDraft(Decimal(-30), category_id=category_id(app, CategoryKey.RENT), event_id=event_id)
+    app.ledger.save_transaction(SaveTransaction(paid_on=app.today, splits=(rent,)))
+
+    text = flat(format_prices(app.events.detail(event_id)))
+
+    assert text.endswith("résultat à ce jour 70,00 € · résultat prévu 270,00 €")

@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, SQLColumnExpression, func, select
+from sqlalchemy import ColumnElement, SQLColumnExpression, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
@@ -31,6 +31,7 @@ from secretariat.features.events.rules.tickets import (
 from secretariat.features.ledger.models import (
     Account,
     FinanceCategory,
+    InvoiceItem,
     Receivable,
     ReceivableAdjustment,
     Split,
@@ -38,8 +39,9 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.queries.conditions import is_booked, original_payment_id, select_splits
+from secretariat.features.ledger.queries.entries import load_taxes_by_event
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules.kinds import LATEST, AccountKind, AdjustmentKind, CategoryKind
+from secretariat.features.ledger.rules.kinds import LATEST, AccountingBasis, AccountKind, AdjustmentKind, CategoryKind
 
 _IS_SETTLEMENT = ReceivableAdjustment.kind == AdjustmentKind.SETTLED
 IS_MANUAL_ADJUSTMENT = ~ReceivableAdjustment.is_automatic & ~_IS_SETTLEMENT
@@ -218,10 +220,17 @@ def load_event_money(session: Session, event_id: int | None) -> dict[int, EventM
             totals[id_, kind] += amount
 
     balances = BalanceSql(Receivable, LATEST, of_event)
-    unsettled = balances.select(Receivable.event_id, balances.balance).where(balances.balance != ZERO)
+    invoiced_with_tax = exists().where(InvoiceItem.receivable_id == Receivable.id, InvoiceItem.tax != ZERO)
+    is_taxed = Receivable.taxation.is_not(None) | invoiced_with_tax
+    debts = balances.select(Receivable.event_id, balances.balance, is_taxed)
     left: dict[int, list[Decimal]] = defaultdict(list)
-    for id_, balance in session.execute(unsettled):
+    has_tax = False
+    for id_, balance, taxed in session.execute(debts.where((balances.balance != ZERO) | is_taxed)):
         left[id_].append(balance)
+        has_tax = has_tax or bool(taxed)
+
+    received_taxes = load_taxes_by_event(session, AccountingBasis.CASH, of_event) if has_tax else {}
+    expected_taxes = load_taxes_by_event(session, AccountingBasis.ACCRUAL, of_event) if has_tax else {}
 
     settled = load_settled_amounts(session, event_id)
     money: dict[int, EventMoney] = defaultdict(EventMoney)
@@ -231,6 +240,8 @@ def load_event_money(session: Session, event_id: int | None) -> dict[int, EventM
             owed=sum((amount for amount in left[id_] if amount > 0), ZERO),
             spent=-totals[id_, CategoryKind.EXPENSE],
             payable=-sum((amount for amount in left[id_] if amount < 0), ZERO),
+            received_tax=received_taxes.get(id_, ZERO),
+            expected_tax=expected_taxes.get(id_, ZERO),
         )
     return money
 

@@ -173,6 +173,8 @@ class EventMoney(Struct, frozen=True):
     owed: Decimal = ZERO
     spent: Decimal = ZERO
     payable: Decimal = ZERO  # bills and refunds that are still to be paid
+    received_tax: Decimal = ZERO
+    expected_tax: Decimal = ZERO  # once everything is paid
 
 
 class EventDetail(Struct, frozen=True, kw_only=True):

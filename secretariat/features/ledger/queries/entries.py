@@ -117,6 +117,22 @@ def load_money_held(session: Session, on: date) -> Decimal:
     return ZERO - sum(entry.sum_postings(*kinds) for entry in entries if entry.on <= on)
 
 
+def load_taxes_by_event(
+    session: Session, basis: AccountingBasis, *conditions: ColumnElement[bool]
+) -> dict[int, Decimal]:
+    """Load by event id the tax of some receivables: in what was paid on the cash basis, or else in their amounts."""
+    receivables = _load_receivables(session, *conditions)
+    splits = _load_splits(session, LATEST, Split.receivable_id.in_(select(Receivable.id).where(*conditions)))
+
+    entries = _derive_entries(session, basis, receivables, splits, load_category_id(session, CategoryKey.BAD_DEBTS))
+    taxes: dict[int, Decimal] = {}
+    for entry in entries:
+        for posting in entry.postings:
+            if posting.target.kind is TargetKind.VAT and posting.event_id is not None:
+                taxes[posting.event_id] = taxes.get(posting.event_id, ZERO) - posting.amount
+    return taxes
+
+
 def _derive_entries(
     session: Session,
     basis: AccountingBasis,

@@ -187,12 +187,12 @@ def _format_spending(detail: EventDetail) -> str:
         template = _("spent {spent} · result so far {result} · expected result {expected}")
     else:
         template = _("spent {spent} · result {result}")
-    result = money.received - money.spent
+    cash = money.received - money.spent
     format_amount = partial(locale_formatting.format_money, currency=detail.currency)
     return template.format(
         spent=format_amount(money.spent),
-        result=format_amount(result),
-        expected=format_amount(result + money.owed - money.payable),
+        result=format_amount(cash - money.received_tax),
+        expected=format_amount(cash + money.owed - money.payable - money.expected_tax),
     )
 
 
