@@ -92,9 +92,8 @@ def load_member_summaries(session: Session, today: date) -> list[MemberSummary]:
 
     party = Party.__table__.c
     membership = Membership.__table__.c
-    query = _select_in_list_order(
-        *party["id", "kind", "name", "email", "postcode", "city"], *membership["id", "state", "joined_on", "left_on"]
-    )
+    identity = (party.id, party.kind, party.name, party.email, party.postcode, party.city)
+    query = _select_in_list_order(*identity, membership.id, membership.state, membership.joined_on, membership.left_on)
 
     summaries = []
     for id_, kind, name, email, postcode, city, *latest_membership in session.execute(query):
