@@ -31,6 +31,7 @@ from tests.helpers.histories.facts import (
 from tests.helpers.histories.figures import list_differences, read_figures
 from tests.helpers.histories.files import MembersFile, Reconcile, StatementFile, StatementLine
 from tests.helpers.histories.invoices import Bill, CancelInvoice
+from tests.helpers.histories.locks import Lock
 from tests.helpers.histories.mistakes import MemberTwice, Mistake, WrongPayment, WrongPriceList, WrongRate
 from tests.helpers.histories.treasurer import (
     FAMILY_DISCOUNTS,
@@ -368,3 +369,39 @@ def test_a_class_stopped_on_the_day_of_a_payment_frees_the_same_money_if_typed_l
 
     assert list_differences(read_figures(on_time), read_figures(late)) == []
     assert [payment.credit for payment in late.list_advances(BEA)] == [100]
+
+
+def test_a_transfer_that_names_a_season_is_not_proposed_for_a_sisters_due_of_another(files: Files) -> None:
+    treasurer, _other = files
+    lines = (StatementLine(date(2027, 2, 27), "VIR LOU MARIN COTISATION 2026-2027", Decimal(45)),)
+    facts = [
+        Join(FIRST_DAY, LOU, 2026, "Adulte"),
+        Pay(FIRST_DAY, 1, LOU, Decimal(60), CASH),
+        OPENING,
+        Join(RENEWAL_DAY, MIA, 2027, "Adulte", housemate=LOU),
+        StatementFile(JULY, lines),
+        Reconcile(JULY, lines),
+    ]
+
+    for fact in facts:
+        enter_on(treasurer, fact.day, fact)
+
+    assert treasurer.find_due(MIA, 2027).balance == 60
+    assert [payment.credit for payment in treasurer.list_advances(LOU)] == [45]
+
+
+def test_a_transfer_whose_bank_line_is_locked_can_be_given_that_lines_date(files: Files) -> None:
+    treasurer, _other = files
+    transfer = Pay(date(2026, 12, 20), 1, BEA, Decimal(60), PaymentMethod.TRANSFER, 2026)
+    mistake = WrongPayment(transfer, "day", date(2027, 1, 20))
+    lines = (StatementLine(transfer.day, "VIR BEA NOEL", transfer.amount, confirms=1),)
+    enter_on(treasurer, FIRST_DAY, Join(FIRST_DAY, BEA, 2026, "Adulte"))
+    enter_on(treasurer, mistake.value, Lock(mistake.value, date(2026, 12, 31)))
+    mistake.make(treasurer)
+    for fact in (StatementFile(mistake.value, lines), Reconcile(mistake.value, lines)):
+        enter_on(treasurer, fact.day, fact)
+    assert not treasurer.bank.unmatched_lines()
+
+    mistake.correct(treasurer)
+
+    assert treasurer.find_payment(1).paid_on == date(2027, 1, 1)

@@ -41,6 +41,7 @@ from tests.helpers.histories.treasurer import (
     UnexpectedScreenError,
     find_season,
     follows_family_discount,
+    get_last_name,
     is_about_family_total,
 )
 from tests.helpers.services import event_tickets
@@ -417,15 +418,17 @@ class RefundAdvance(Fact):
     method: PaymentMethod
 
     def fit_to_balances(self, treasurer: Treasurer) -> list[Self]:
-        """Give back the same sum from the payments that now hold the member's advance."""
+        """Give back the same sum from the payments that now hold the member's advance, or else her family's."""
         days = (self.paid_on, treasurer.typed_days.get(self.paid_on))
-        advances = sorted(treasurer.list_advances(self.name), key=lambda payment: payment.paid_on not in days)
+        family = [name for name in treasurer.member_ids if get_last_name(name) == get_last_name(self.name)]
+        advances = [(name, payment) for name in family for payment in treasurer.list_advances(name)]
+        advances.sort(key=lambda advance: (advance[0] != self.name, advance[1].paid_on not in days))
 
         refunds = []
         rest = self.amount
-        for payment in advances:
+        for name, payment in advances:
             if part := min(rest, payment.credit):
-                refunds.append(replace(self, paid_on=payment.paid_on, amount=part))
+                refunds.append(replace(self, name=name, paid_on=payment.paid_on, amount=part))
                 rest -= part
 
         if rest:

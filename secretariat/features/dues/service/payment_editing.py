@@ -244,7 +244,7 @@ class _PaymentEditor:
             self._check_date_until(self._slip.paid_on, message)
         if self._line_on is not None and not self._loses_bank_match:
             message = N_("This payment is on the bank statement on {date}. Enter that date at the latest.")
-            self._check_date_until(self._line_on, message)
+            self._check_date_until(max(self._line_on, self._open_on), message)  # a locked line counts from then
         for refunded_on in unit.session.scalars(select(Refund.paid_on).filter_by(payment_id=self._payment.id)).all():
             self._check_date_until(
                 refunded_on, N_("This payment was refunded on {date}. Enter that date at the latest.")

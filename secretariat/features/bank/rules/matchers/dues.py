@@ -205,7 +205,10 @@ class DuesMatcher:
     def _list_relatives_dues(
         self, parsed: ParsedBankLine, party_id: int, own_shares: Sequence[BankLineShare]
     ) -> list[MatchableDue]:
-        """List what a member's relatives still owe after her own shares, unless a cheque of theirs is held."""
+        """List what a member's relatives owe after her own shares, except in another season than the line names.
+
+        Those whose cheque is held are left out.
+        """
         savings = compute_savings({-1: self._find_family_offer(own_shares[0])}) if own_shares else {}
         dues: dict[int, MatchableDue] = {}
         for relative_id in self._members[party_id].housemate_ids:
@@ -213,6 +216,7 @@ class DuesMatcher:
                 dues |= {due.id: due for due in self._list_debts(parsed, MemberCandidate(relative_id))}
 
         others = [due for due in dues.values() if due.id not in self._open[party_id]]
+        others = [due for due in others if not parsed.names_other_season(due.year, due.label)]
         lowered = [due._replace(left=due.left - savings.get(due.id, ZERO)) for due in others]
         return [due for due in lowered if due.left > 0 and _is_called_in_time(due, parsed.line)]
 
