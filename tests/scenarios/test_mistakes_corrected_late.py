@@ -12,6 +12,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.db.store import Store
+from secretariat.features.dues.commands import EditPayment
 from secretariat.features.dues.rules.class_changes import LoweringChoice
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
@@ -405,3 +406,20 @@ def test_a_transfer_whose_bank_line_is_locked_can_be_given_that_lines_date(files
     mistake.correct(treasurer)
 
     assert treasurer.find_payment(1).paid_on == date(2027, 1, 1)
+
+
+def test_correcting_the_date_that_made_a_renewal_asks_for_the_season(files: Files) -> None:
+    careful, careless = files
+    payment = Pay(date(2027, 8, 5), 2, BEA, Decimal(60), CASH)
+    for treasurer in files:
+        for fact in (Join(FIRST_DAY, BEA, 2026, "Adulte"), Pay(FIRST_DAY, 1, BEA, Decimal(60), CASH)):
+            enter_on(treasurer, FIRST_DAY, fact)
+    enter_on(careful, payment.day, payment)
+    enter_on(careless, SEPTEMBER, replace(payment, day=SEPTEMBER))
+    assert get_asked(careless, BEA) == 60
+
+    with answering(lambda question: "2026-2027" in question.alternative):
+        careless.app.dues.edit_payment(EditPayment(id=careless.transaction_ids[2], paid_on=payment.day))
+
+    assert get_asked(careless, BEA) is None
+    assert list_differences(read_figures(careful), read_figures(careless)) == []

@@ -12,7 +12,7 @@ from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.gifts.book_queries import load_gift_book
 from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, CategoryKey
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, AccountKind, CategoryKey
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.merges import select_absorbed_ids
 from tests.helpers.histories.position import check_report_balances
@@ -111,8 +111,10 @@ def _read_report(app: Application, year: int) -> Figures:
     }
     for category in report.categories:
         _add(figures, category.name, category.amount)
+    # The first import names the online account, and a lock leaves names free.
+    online_ids = {row.id for row in app.ledger.accounts() if row.kind is AccountKind.ONLINE}
     for account in report.accounts:
-        _add(figures, account.name, account.closing)
+        _add(figures, "online account" if account.id in online_ids else account.name, account.closing)
     return {f"report {year}, {label}": value for label, value in figures.items()}
 
 

@@ -3,6 +3,7 @@
 See docs/design/money.md#corrections.
 """
 
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -10,10 +11,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, screen_language
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.questions import answering
+from secretariat.core.questions import ActionQuestion, answering, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import (
@@ -23,7 +25,7 @@ from secretariat.features.association.queries import (
     load_today,
 )
 from secretariat.features.dues.commands import EditPayment, RecordPayment
-from secretariat.features.dues.models import REPLACEMENT_OPERATION_PREFIX, Due
+from secretariat.features.dues.models import REPLACEMENT_OPERATION_PREFIX, Due, Enrolment
 from secretariat.features.dues.queries import load_unpaid_dues
 from secretariat.features.dues.queries.advances import load_payments_to_resplit
 from secretariat.features.dues.queries.payment_edits import (
@@ -160,6 +162,7 @@ class _PaymentEditor:
 
         lock_debts(unit, self._party_id, ids=debt_ids)
         self._validate()
+        self._ask_for_season()
         self._warn_of_receipt()
         is_reassigned = self._party_id != former_party_id or self._command.year is not None
         renewal_dates = load_renewal_dates(unit, [former_party_id, self._party_id]) if is_reassigned else {}
@@ -293,6 +296,35 @@ class _PaymentEditor:
 
         if has_receipt(self._unit.session, self._payment):
             self._unit.notices.append(_("A receipt was written for this payment. Send a new one after the change."))
+
+    def _ask_for_season(self) -> None:
+        """Ask whether a renewal stays, if the program chose its season from a date that was too late."""
+        session = self._unit.session
+        payment = self._payment
+        if self._command.paid_on is None or self._command.year or payment.season_year or not payment.is_split_automatic:
+            return
+
+        former = load_period(session, payment.paid_on)
+        corrected = load_period(session, self._command.paid_on)
+        if corrected.year >= former.year or load_paid_years(session, payment) != [former.year]:
+            return
+        if not any(row.is_from_payment for row in load_records_by(session, Enrolment.payment_id, payment.id)):
+            return
+
+        with screen_language():
+            question = ActionQuestion(
+                title=_("Which season does this payment pay?"),
+                text=_(
+                    "It renewed this member for {former}, but its new date is in {corrected}.",
+                    former=former.label,
+                    corrected=corrected.label,
+                ),
+                proposed=_("Keep the renewal"),
+                alternative=_("Pay {season} instead", season=corrected.label),
+                has_default=False,
+            )
+        if chooses_alternative(question):
+            self._command = replace(self._command, year=corrected.year)
 
     def _warn_of_other_season(self, former_on: date) -> None:
         """Point out that the wrong date may have chosen the season. Only the user knows, so it stays."""
