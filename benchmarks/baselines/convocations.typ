@@ -58,7 +58,7 @@
   parbreak()
   text(size: 9.5pt, fill: soft, what.subtitle)
   parbreak()
-  each.salutation
+  rich(each.salutation)
   for text in each.opening { parbreak() + rich(text) }
   agenda
   for text in each.closing { parbreak() + rich(text) }
@@ -91,12 +91,12 @@
 #let below = {
   field(20mm, 174mm, 80mm)[Nom et prénom]
   field(108mm, 174mm, 82mm)[Organisation représentée]
-  at(20mm, 184mm, block(width: 170mm, part.scope))
+  at(20mm, 184mm, block(width: 170mm, rich(part.scope)))
   at(20mm, 203mm)[Fait à #box(line(length: 52mm, stroke: 0.7pt)) #h(4mm) le #box(line(length: 40mm, stroke: 0.7pt))]
   for (x, label) in ((20mm, [Écrire à la main « Bon pour pouvoir »]), (108mm, [Signature])) {
     at(x, 213mm, block(width: 82mm, height: 37mm, stroke: 0.7pt + faint, radius: 2mm, inset: 3mm, small(label)))
   }
-  at(41mm, 258mm, block(width: 149mm, small(part.return_text, size: 8.2pt)))
+  at(41mm, 258mm, block(width: 149mm, small(rich(part.return_text), size: 8.2pt)))
 }
 #let coupon(each, code) = {
   above
