@@ -61,7 +61,7 @@ class CannotInvoiceError(UserError):
 
 
 class BilledRecords(Struct, frozen=True, kw_only=True):
-    """What the invoices of some debts need, by receivable id; ``parties`` is by party id."""
+    """The records needed to invoice some debts, by receivable id; ``parties`` is by party id."""
 
     receivables: Mapping[int, Receivable]
     parties: Mapping[int, Party]
