@@ -34,6 +34,8 @@ from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMeth
 from tests.helpers.cli.runner import Run
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 # Places of 25 € at the cluster's event 124, each paid by one transaction, and one that is unpaid.
 EVENT = 124
 PAID_BY_MEMO = 5729

@@ -26,7 +26,7 @@ from secretariat.features.ledger.rules.entries import PostingTarget, TargetKind
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 from tests.helpers.early_books import open_upgraded_book
 
-pytestmark = pytest.mark.gate
+pytestmark = pytest.mark.upgrade
 
 _LEDGER_NUMBERS = {
     PostingTarget(TargetKind.RECEIVABLE): "411000",

@@ -10,6 +10,8 @@ from secretariat.db.store import Store
 from secretariat.features.members.models import Party
 from tests.helpers.version_1_2_0 import unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 CONTACT = "(SELECT min(id) FROM contact WHERE person_id NOT IN (SELECT party_id FROM membership))"
 ENTRY = "(SELECT max(id) FROM journal_entry)"
 

@@ -3,11 +3,14 @@
 from contextlib import closing
 from pathlib import Path
 
+import pytest
 from sqlalchemy import select
 
 from secretariat.db.store import Store
 from secretariat.features.ledger.models import ReceivableAdjustment
 from tests.helpers.version_1_2_0 import unpack_file
+
+pytestmark = pytest.mark.upgrade
 
 ADD_ADJUSTMENT = (
     "INSERT INTO due_line (version, receivable_id, kind, amount, reason, noted_on)"

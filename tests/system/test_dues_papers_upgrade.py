@@ -2,7 +2,11 @@
 
 from pathlib import Path
 
+import pytest
+
 from tests.helpers.former_schema import create_at_revision, read_upgraded
+
+pytestmark = pytest.mark.upgrade
 
 THREAT = "À défaut, le conseil pourra prononcer votre radiation, après vous avoir invité à présenter vos observations."
 

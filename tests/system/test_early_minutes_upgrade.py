@@ -47,7 +47,7 @@ from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.minute_book import change
 from tests.helpers.services.paper_assembly import read_extract, read_word_copy
 
-pytestmark = pytest.mark.gate
+pytestmark = pytest.mark.upgrade
 
 TEXT_CHANGED = "le texte du procès-verbal a été modifié"
 RECORDS_CHANGED = "informations de la réunion"

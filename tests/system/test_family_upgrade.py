@@ -14,6 +14,8 @@ from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.version_1_2_0 import unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 NO_HOUSEHOLDS = ("DELETE FROM household_member", "DELETE FROM household")
 
 

@@ -17,6 +17,8 @@ from secretariat.db.sharing.typed_values import read_typed_values
 from secretariat.db.store import Store
 from tests.helpers.version_1_2_0 import unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 LAST_ID = 90_000
 PAYMENT_ENTRY = 80_000
 

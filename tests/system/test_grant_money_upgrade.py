@@ -15,7 +15,7 @@ from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionF
 from tests.helpers.early_books import DATABASES, insert_row, open_upgraded_book
 from tests.helpers.kept_items import read_lines
 
-pytestmark = pytest.mark.gate
+pytestmark = pytest.mark.upgrade
 
 _GRANT = {"funder_id": 1, "action_id": 1, "aid": "money", "year_from": 2025, "gap_percent": 10, "asked": 100}
 

@@ -3,10 +3,14 @@
 from contextlib import closing
 from pathlib import Path
 
+import pytest
+
 from secretariat.application import Application
 from secretariat.db.store import Store
 from tests.helpers.services.headcounts import correct_headcount
 from tests.helpers.version_1_2_0 import unpack_file
+
+pytestmark = pytest.mark.upgrade
 
 PARTY_ID = 12
 # This member joined in April with 2 employees and was asked 225 €, which 12 employees doubled.

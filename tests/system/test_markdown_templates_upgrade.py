@@ -17,6 +17,8 @@ from secretariat.features.mail.ui.composer.drafts import read_draft
 from secretariat.ui.form_drafts import FormDrafts
 from tests.helpers.services.mail_sample import add_association
 
+pytestmark = pytest.mark.upgrade
+
 OLD_BODY = """# 1 du *club* <b> &amp; a_b_c
 
 - Tarif `{ 2 }` [ici](https://a.example)

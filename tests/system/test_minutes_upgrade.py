@@ -35,7 +35,7 @@ from tests.helpers.services.minute_book import change
 from tests.helpers.services.paper_assembly import read_extract, read_pack, read_word_copy
 from tests.helpers.version_1_2_0 import load_minute_book_papers, restore_dump, unpack_file
 
-pytestmark = pytest.mark.gate(postgresql=True)
+pytestmark = pytest.mark.upgrade
 
 Open = Callable[[Path | str], Application]
 

@@ -14,7 +14,7 @@ from tests.helpers.former_schema import create_at_revision, read_upgraded
 from tests.helpers.postgresql import execute_on
 from tests.helpers.schemas import describe_file, describe_server, list_differences
 
-pytestmark = pytest.mark.gate(postgresql=True)
+pytestmark = pytest.mark.upgrade
 
 IMAGE_FIELD = "Droit à l'image"
 

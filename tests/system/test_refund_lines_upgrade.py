@@ -3,12 +3,15 @@
 from contextlib import closing
 from pathlib import Path
 
+import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.ledger.bank_models import BankLine
 from tests.helpers.version_1_2_0 import unpack_file
+
+pytestmark = pytest.mark.upgrade
 
 REFUNDED_PAYMENT = (
     "INSERT INTO bank_statement (id, version, account_id, file_name, layout, first_on, last_on, line_count, total)"

@@ -12,6 +12,8 @@ from secretariat.db.store import Store
 from secretariat.features.dues.queries.reminder_history import load_reminder_history
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 PARTY = "SELECT party_id FROM due WHERE id = 9001"
 # (id, kind, due date): nothing was owed on the third from February to May.
 DEBTS = (

@@ -18,6 +18,8 @@ from secretariat.features.mail.queries.contents import load_message_content
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages
 
+pytestmark = pytest.mark.upgrade
+
 ADDRESS = "siege@asso.example"
 
 

@@ -34,7 +34,7 @@ from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.paper_assembly import read_word_copy
 from tests.helpers.version_1_2_0 import load_minute_book_papers, restore_dump, unpack_file
 
-pytestmark = pytest.mark.gate(postgresql=True)
+pytestmark = pytest.mark.upgrade
 
 FINISHED = 1
 DRAFT = 2

@@ -16,7 +16,7 @@ from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 from tests.helpers.early_books import DATABASES, insert_row, open_upgraded_book
 
-pytestmark = pytest.mark.gate
+pytestmark = pytest.mark.upgrade
 
 LOCKED_UNTIL = date(2026, 12, 31)
 LOCKED_DAY = date(2026, 11, 5)

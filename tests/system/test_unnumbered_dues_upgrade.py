@@ -17,6 +17,8 @@ from secretariat.features.ledger.queries.accounts import load_default_account_id
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.version_1_2_0 import unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 DAY = date(2027, 2, 2)
 AMOUNT = Decimal(40)
 # Revision 0062 changed no table, so this makes a file of 0061 in which the club's last payment is an income.

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import docx
+import pytest
 from python_calamine import CalamineWorkbook
 
 from secretariat.features.annual_report.hookspecs import REPORT_FIGURES
@@ -16,6 +17,8 @@ from secretariat.features.annual_report.indicators import get_indicator_key
 from tests.helpers.cli.runner import Run
 from tests.helpers.stored_formats import unpack_stored_file
 from tests.helpers.version_1_2_0 import load_finalised_report, unpack_file
+
+pytestmark = pytest.mark.upgrade
 
 REPORT = ("report", "--year", "2025")
 

@@ -14,7 +14,7 @@ from secretariat.db.store import Store
 from secretariat.features.charters.service import ChartersService
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
-pytestmark = pytest.mark.gate(postgresql=True)
+pytestmark = pytest.mark.upgrade
 
 CHARTER = 1
 MANIFESTO = 2

@@ -18,6 +18,8 @@ from secretariat.features.grants.service import GrantsService
 from tests.helpers.kept_items import read_lines
 from tests.helpers.version_1_2_0 import unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 ADD_GRANT = """
     INSERT INTO subsidy (id, version, funder_id, action_id, aid, year_from, year_to, asked, granted_in_kind, refusal,
     reference, gap_percent, answers) VALUES ({})

@@ -26,6 +26,8 @@ from tests.helpers.services.full_export import export, read_column
 from tests.helpers.services.privacy_sample import find_person
 from tests.helpers.version_1_2_0 import unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 
 @pytest.fixture
 def club(tmp_path: Path) -> Iterator[Application]:

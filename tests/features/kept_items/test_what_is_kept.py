@@ -16,7 +16,7 @@ from secretariat.features.kept_items.service import KeptItemService
 from tests.helpers.kept_items import EVERYTHING_TYPED, EVERYTHING_TYPED_ON_SERVER, NOTHING_TYPED, list_items, read_lines
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
-pytestmark = pytest.mark.gate(postgresql=True)
+pytestmark = pytest.mark.upgrade
 
 
 @pytest.fixture(scope="module")

@@ -15,7 +15,7 @@ from secretariat.db.attachments import attachment
 from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
-pytestmark = pytest.mark.gate(postgresql=True)
+pytestmark = pytest.mark.upgrade
 
 # One block has a file of its own, and another the file of a signature.
 BLOCKS_WITH_FILES = (

@@ -14,7 +14,7 @@ from secretariat.features.press.letters import PressLettersService
 from secretariat.features.press.service import PressService
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
-pytestmark = pytest.mark.gate(postgresql=True)
+pytestmark = pytest.mark.upgrade
 
 RELEASE = "Les entreprises du numérique s’engagent à faire durer leur matériel"
 

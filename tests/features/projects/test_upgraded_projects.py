@@ -19,6 +19,8 @@ from secretariat.features.projects.rules import ProjectState
 from secretariat.features.projects.service import ProjectsService
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 JANUARY = date(2026, 1, 19)
 DECEMBER = date(2026, 12, 4)
 CLUSTER_LABELS = {

@@ -13,6 +13,8 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.volunteering.queries import load_hours_by_rate
 from tests.helpers.version_1_2_0 import restore_dump, unpack_file
 
+pytestmark = pytest.mark.upgrade
+
 OWN_RATES = "INSERT INTO hour_rate (version, since, amount) VALUES (1, '2026-03-01', 1576), (1, '2026-09-15', 2003)"
 BEFORE_ANY_RATE = "UPDATE hours_given SET given_on = '2023-12-31' WHERE id = 1"
 

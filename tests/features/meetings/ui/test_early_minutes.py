@@ -18,7 +18,7 @@ from tests.helpers.early_minutes import (  # noqa: F401
 from tests.helpers.ui.closed_board_meeting import Settle, asked, context, notice_texts, page, settle  # noqa: F401
 from tests.helpers.ui.signing_steps import sign_minutes
 
-pytestmark = pytest.mark.gate
+pytestmark = pytest.mark.upgrade
 
 
 @pytest.fixture
