@@ -30,11 +30,16 @@ _CRASHED = 70
 
 @dataclass(frozen=True, kw_only=True)
 class Cost:
-    """What an action took. ``repeats`` is the number of runs of its most frequent statement."""
+    """What an action took. ``repeats`` is the number of runs of its most frequent statement.
+
+    Only an action of the window has a longest ``freeze``, and only a gesture on one record the time of its ``answer``.
+    """
 
     seconds: float
     statements: int
     repeats: int
+    answer: float | None = None
+    freeze: float | None = None
     has_failed: bool = False
 
 
@@ -55,6 +60,7 @@ class MeasuredAssociation:
         self.folder = folder
         self.size = size
         self.today = date(2027, 1, 5)
+        self.has_window = False
         self.costs: dict[str, Cost] = {}
         self._started_at = time.time()
         folder.mkdir()

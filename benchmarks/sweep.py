@@ -1,4 +1,4 @@
-"""Run the commands at several sizes, and print their processor time, SQL statements and growth. Needs ``fork``."""
+"""Run the commands and the window at several sizes, and print what each action costs. Needs ``fork``."""
 
 from __future__ import annotations
 
@@ -16,12 +16,15 @@ from benchmarks import club_files
 from benchmarks.command_costs import FILE_NAME, Cost, MeasuredAssociation, load_program
 from benchmarks.data import ensure_compiled_catalogue
 from benchmarks.runner import ROOT
+from benchmarks.window_sweep import sweep_window
 from secretariat.bootstrap import open_association
 from secretariat.core.workstation_settings import Settings
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, UPCOMING_DATES
 
 _USUAL_SIZE = 200
 _SLOW_SECONDS = 2
+_ANSWER_SECONDS = 0.1
+_FREEZE_SECONDS = 0.2
 _YEARS = (2024, 2025, 2026)
 _MEMBER_NUMBER = r"^\W*(\d{4,5})\b"
 _ASSEMBLY = r"\d{4}-AGO-\d+"
@@ -37,6 +40,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     parser.add_argument("--sizes", type=int, nargs="+", default=[_USUAL_SIZE, 10 * _USUAL_SIZE], metavar="MEMBERS")
     parser.add_argument("--seed", type=int, default=1901, help="of the club's people and payments")
     parser.add_argument("--only", choices=_SWEEPS)
+    parser.add_argument("--no-window", action="store_true", help="run only the commands")
     arguments = parser.parse_args(argv)
 
     os.environ["SECRETARIAT_LANGUAGE"] = "en"
@@ -45,11 +49,13 @@ def main(argv: Sequence[str] | None = None) -> int:
 
     sizes = sorted(set(arguments.sizes))
     flags = []
-    print(f"{'':34}" + "".join(f"{f'{size}: seconds':>15}{'statements':>11}{'repeats':>8}" for size in sizes))
+    headings = f"{'statements':>11}{'repeats':>8}{'answer':>7}{'freeze':>7}"
+    print(f"{'':40}" + "".join(f"{f'{size}: seconds':>15}{headings}" for size in sizes))
     with tempfile.TemporaryDirectory(prefix="sweep-") as folder:
         for name in [arguments.only] if arguments.only else _SWEEPS:
             associations = [MeasuredAssociation(Path(folder, f"{name}-{size}"), size) for size in sizes]
             for association in associations:
+                association.has_window = not arguments.no_window
                 _SWEEPS[name](association, Random(arguments.seed))
 
             for title in dict.fromkeys(title for association in associations for title in association.costs):
@@ -68,15 +74,20 @@ def list_flags(costs: dict[int, Cost]) -> list[str]:
         "SLOW": any(cost.seconds > _SLOW_SECONDS * max(size / _USUAL_SIZE, 1) for size, cost in costs.items()),
         "REPEATS": any(2 * cost.repeats >= size for size, cost in costs.items()),
         "GROWS": costs[largest].seconds * smallest > costs[smallest].seconds * largest,
+        "LATE": any((cost.answer or 0) > _ANSWER_SECONDS for size, cost in costs.items() if size <= _USUAL_SIZE),
+        "FREEZES": any((cost.freeze or 0) >= _FREEZE_SECONDS for cost in costs.values()),
     }
     return [flag for flag in is_raised if is_raised[flag]]
 
 
 def _format_line(title: str, costs: dict[int, Cost]) -> str:
-    columns = "".join(f"{cost.seconds:15.2f}{cost.statements:11}{cost.repeats:8}" for cost in costs.values())
+    columns = ""
+    for cost in costs.values():
+        columns += f"{cost.seconds:15.2f}{cost.statements:11}{cost.repeats:8}"
+        columns += "".join(" " * 7 if wait is None else f"{wait:7.2f}" for wait in (cost.answer, cost.freeze))
     if len(costs) > 1:
         columns += f"  x{costs[max(costs)].seconds / costs[min(costs)].seconds:.1f}"
-    return f"{title:34}{columns}  {' '.join(list_flags(costs))}".rstrip()
+    return f"{title:40}{columns}  {' '.join(list_flags(costs))}".rstrip()
 
 
 def _find_all(pattern: str, text: str) -> list[str]:
@@ -145,6 +156,7 @@ def _sweep_autumn(club: MeasuredAssociation, members: Sequence[club_files.Person
 def _sweep_winter(club: MeasuredAssociation, leavers: Sequence[club_files.Person]) -> None:
     club.today = date(2027, 1, 5)
     club.call("Home", _read_home)
+    sweep_window(club)
     for command in _CLUB_READINGS:
         club.run(command, *command.split())
 
@@ -176,6 +188,7 @@ def _sweep_cluster(cluster: MeasuredAssociation, _random: Random) -> None:
     """Use the demonstration, because no command creates a meeting or an event."""
     cluster.run("", "demo", FILE_NAME, "--no-window", "--members", cluster.size)
     cluster.call("Home", _read_home)
+    sweep_window(cluster)
 
     assembly = _find_all(_ASSEMBLY, cluster.run("", "meetings", "planning"))[0]
     cluster.run("roll", "roll", assembly)

@@ -109,3 +109,14 @@ def test_the_sweep_flags_what_misses_a_target(seconds: float, repeats: int, flag
     small = Cost(seconds=1, statements=50, repeats=5)
     large = Cost(seconds=seconds, statements=45 + repeats, repeats=repeats)
     assert list_flags({200: small, 2000: large}) == flags
+
+
+@pytest.mark.parametrize(
+    ("answer", "freeze", "flags"), [(0.09, 0.19, []), (0.11, 0.19, ["LATE"]), (None, 0.2, ["FREEZES"])]
+)
+def test_the_sweep_judges_an_answer_at_the_usual_size_and_a_freeze_at_any(
+    answer: float | None, freeze: float, flags: list[str]
+) -> None:
+    small = Cost(seconds=1, statements=50, repeats=5, answer=answer, freeze=0.01)
+    large = Cost(seconds=2, statements=50, repeats=5, answer=0.5, freeze=freeze)
+    assert list_flags({200: small, 2000: large}) == flags
