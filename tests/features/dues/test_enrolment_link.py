@@ -7,6 +7,7 @@ import zxingcpp
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
+from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.pdf.pdf_samples import render_grey_page
@@ -56,3 +57,23 @@ def test_a_text_that_is_no_usable_link_is_refused(app: Application, text: str) -
     RenewingClub(app)
     with pytest.raises(UserError):
         save_link(app, text)
+
+
+@pytest.mark.parametrize("is_removed", [False, True], ids=["kept", "removed"])
+def test_opening_a_season_asks_once_whether_the_link_still_serves(app: Application, is_removed: bool) -> None:
+    club = RenewingClub(app)
+    save_link(app, LINK)
+    questions: list[ActionQuestion] = []
+
+    def answer(question: ActionQuestion) -> bool:
+        questions.append(question)
+        return is_removed
+
+    with answering(answer):
+        club.open_next_season()
+        club.open_next_season()
+
+    assert [(LINK in question.text, question.has_default) for question in questions] == [(True, False)]
+    letters = app.dues_letters.prepare_renewals(2027, [club.anne])
+    text = render_letter_text(letters.build_letter(letters.addressees[0], by_email=True))
+    assert (LINK in text) is not is_removed
