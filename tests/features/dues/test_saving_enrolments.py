@@ -213,6 +213,27 @@ def test_an_amount_set_by_hand_rises_by_the_price_of_an_added_class(club: DanceC
     assert club.asked() == {2026: 370}  # 170 + Éveil 200
 
 
+def test_an_amount_set_by_hand_comes_back_when_a_class_added_by_mistake_is_erased(club: DanceClub) -> None:
+    set_due_by_hand(club, Decimal(170))
+    club.go_to(date(2027, 2, 1))
+    club.change_bea(add=club.eveil)
+    club.go_to(date(2027, 3, 1))
+
+    club.change_bea(stop=club.eveil, is_mistake=True)
+
+    assert club.asked() == {2026: 170}
+    assert sum_debts(club.app, date(2027, 2, 15)) == 0
+
+
+def test_an_amount_set_by_hand_stays_when_a_class_that_it_allowed_for_is_erased(club: DanceClub) -> None:
+    club.change_bea(add=club.eveil)
+    set_due_by_hand(club, Decimal(400))
+
+    club.change_bea(stop=club.eveil, is_mistake=True)
+
+    assert club.asked() == {2026: 400}
+
+
 def test_an_amount_set_by_hand_moves_by_the_difference_when_a_wrong_class_is_corrected(club: DanceClub) -> None:
     set_due_by_hand(club, Decimal(170))
 

@@ -216,7 +216,7 @@ class Repricing:
                 self.limit_change(state, self.compute_price([self.members[id_] for id_ in party_ids]) - before)
 
     def change(self, member: Enrollee) -> None:
-        """Edit an enrollee. If she only loses activities, an amount set by hand stays: it may allow for that."""
+        """Edit an enrollee. If she only loses activities, an amount set by hand stays, if it may allow for that."""
         before = self.members[member.party_id]
         self.edit(member)
 
@@ -532,9 +532,25 @@ class Repricing:
             return self._typed_totals[min(typed_ids)]
 
         only_erases_activities = bool(edited_ids) and edited_ids <= self._erasing_ids
-        if group.kept is not None and group.kept.is_set_by_hand and only_erases_activities:
-            return group.kept.total
+        kept = group.kept
+        if kept and kept.is_set_by_hand and only_erases_activities and not self._erases_later_class(group, kept):
+            return kept.total
         return self._compute_priced_total(group)
+
+    def _erases_later_class(self, group: _Group, state: DueState) -> bool:
+        """Return whether a group erases only classes that raised its total after that total was set by hand."""
+        typed_id = max((line.id for line in state.list_typed_lines()), default=0)
+        rises = [line.amount for line in state.list_followed_lines() if line.id > typed_id]
+        if group.price is None or state.price - group.price.owed not in (*rises, sum(rises)):
+            return False
+
+        for member in group.members:
+            erased_ids = self._original[member.party_id].activities.keys() - member.activities.keys()
+            query = select(FormerChoice).filter_by(party_id=member.party_id, year=self.terms.year)
+            formers = self._unit.session.scalars(query).all()
+            if not all(any(id_ not in former.choice.activity_ids for former in formers) for id_ in erased_ids):
+                return False
+        return True
 
     def _find_changed_line(self, group: _Group) -> ShareKey | None:
         """Return the one line that a group's edits concern, if there is one; of a replacement, the new activity."""
