@@ -93,8 +93,8 @@ class ListedPaymentsSummary(Struct, frozen=True, kw_only=True):
     question: str = ""
     detail: str = ""
     has_undated: bool = False
-    ended_seasons: tuple[str, ...] = ()
-    """Labels of the ended seasons with undated payments to record. The user must then give their date."""
+    seasons_to_date: tuple[str, ...] = ()
+    """Labels of the seasons that ended or began in an earlier financial year, and whose payments need a date."""
     has_order_changes: bool = False
     """Whether online orders have something to record, such as a refund, even if no member changes."""
     columns: frozenset[int] = frozenset()
@@ -183,7 +183,7 @@ class ImportAnswers:
     """Whether each proposal is accepted, by its key. The others follow ``accepts_all``."""
     accepts_all: bool = False
     paid_on: date | None = None
-    """Date of the payments that the list does not date; yesterday by default, but required for an ended season."""
+    """Date of the payments that the list does not date; yesterday by default, but required for ``seasons_to_date``."""
     values: ValueAnswers = field(default_factory=dict)
     activities: Dictionary[str, RateAnswer] = field(default_factory=dict)
     year: int | None = None

@@ -10,6 +10,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
+from secretariat.features.closing.commands import SetClosingDate
 from secretariat.features.member_import.rows import ImportAnswers
 from tests.helpers.club import create_club
 from tests.helpers.services.import_files import csv_file
@@ -57,3 +58,15 @@ def test_the_date_asked_for_an_ended_season_is_not_given_to_the_running_one(club
     club.imports.import_file(path, records_dues=True, answers=ImportAnswers(paid_on=LAST_AUTUMN))
 
     assert sorted(payment.paid_on for payment in club.dues.payments()) == [LAST_AUTUMN, YESTERDAY]
+
+
+def test_undated_payments_need_a_date_once_the_season_has_passed_a_closing(club: Application, tmp_path: Path) -> None:
+    club.closing.set_closing_date(SetClosingDate(month=12, transition=None))
+    club.store.clock = FixedClock(datetime(2028, 1, 20, 10, tzinfo=UTC))
+    path = csv_file(tmp_path / "b.csv", UNDATED)
+
+    with pytest.raises(UserError, match="2027-2028"):
+        club.imports.import_file(path, records_dues=True)
+
+    club.imports.import_file(path, records_dues=True, answers=ImportAnswers(paid_on=YESTERDAY))
+    assert [payment.paid_on for payment in club.dues.payments()] == [YESTERDAY]

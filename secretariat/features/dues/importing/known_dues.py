@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.queries import (
     load_currency,
+    load_financial_years,
     load_first_unlocked_date,
     load_member_kind,
     load_season_calendar,
@@ -89,6 +90,7 @@ def load_known_dues(session: Session, today: date, named_year: int | None) -> Kn
         currency=load_currency(session),
         is_club=is_club,
         open_on=load_first_unlocked_date(session),
+        financial_year_starts_on=load_financial_years(session).find_start(today),
         calendar=load_season_calendar(session),
         running=running,
         period=period,

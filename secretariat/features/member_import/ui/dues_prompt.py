@@ -35,7 +35,7 @@ class ImportDuesPrompt(Panel):
         super().__init__("soft", margins=(14, 10, 14, 10))
         self.is_open = True
         self._asks_date = False
-        self._ended_seasons: tuple[str, ...] = ()
+        self._seasons_to_date: tuple[str, ...] = ()
         self._context = context
 
         self.text = label("", "strong", wrap=True)
@@ -85,27 +85,25 @@ class ImportDuesPrompt(Panel):
         self._asks_date = payments.has_undated and answer is True
         for widget in (self._date_label, self.paid_on):
             widget.setVisible(self._asks_date)
-        self._follow_seasons(payments.ended_seasons)
+        self._follow_seasons(payments.seasons_to_date)
 
         for value, answer_button in self.buttons.items():
             answer_button.setVisible(may_record and value is not answer)
             self._caps[value].setVisible(self.is_open)
         self.setVisible(bool(payments.count))
 
-    def _follow_seasons(self, ended_seasons: tuple[str, ...]) -> None:
-        """Empty the date and say why when the payments are for an ended season; propose it again when they are not."""
-        if ended_seasons != self._ended_seasons:  # a typed date stays through the other answers
-            self._ended_seasons = ended_seasons
-            self.paid_on.requires_year = bool(ended_seasons)
-            self.paid_on.set_value(None if ended_seasons else get_default_payment_date(self._context.today()))
+    def _follow_seasons(self, seasons_to_date: tuple[str, ...]) -> None:
+        """Empty the date and say why when it decides the financial year; propose it again when it does not."""
+        if seasons_to_date != self._seasons_to_date:  # a typed date stays through the other answers
+            self._seasons_to_date = seasons_to_date
+            self.paid_on.requires_year = bool(seasons_to_date)
+            self.paid_on.set_value(None if seasons_to_date else get_default_payment_date(self._context.today()))
 
-        self.date_hint.setVisible(bool(ended_seasons))
-        if ended_seasons:
-            hint = ngettext(
-                "The {seasons} season is over. The date of its payments decides their financial year.",
-                "The {seasons} seasons are over. The date of their payments decides their financial year.",
-                len(ended_seasons),
-                seasons=format_list(ended_seasons),
+        self.date_hint.setVisible(bool(seasons_to_date))
+        if seasons_to_date:
+            hint = _(
+                "The date of the payments for {seasons} decides their financial year.",
+                seasons=format_list(seasons_to_date),
             )
             self.date_hint.setText(hint)
 
@@ -117,7 +115,7 @@ class ImportDuesPrompt(Panel):
         if not self._asks_date or self.paid_on.value() is not None:
             return ""
         self.paid_on.setFocus()
-        if self._ended_seasons:
+        if self._seasons_to_date:
             return _("Enter the date on which the payments were received, with its year.")
         return _("Enter the date of the payments: today or an earlier day.")
 

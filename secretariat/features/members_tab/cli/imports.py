@@ -466,7 +466,7 @@ def _iter_record_notes(report: ImportReport, arguments: Namespace, paid_on: date
         count = report.payments.count
         detail = report.payments.detail
         yield ngettext("{count} payment: {detail}", "{count} payments: {detail}", count, detail=detail)
-        seasons = report.payments.ended_seasons
+        seasons = report.payments.seasons_to_date
         if seasons and not arguments.paid_on:
             yield _(
                 "The payments for {seasons} have no date. The import needs --paid-on.", seasons=format_list(seasons)

@@ -810,7 +810,7 @@ def test_the_date_of_undated_payments_is_empty_and_required_while_an_ended_seaso
     wizard.review_step.season.kind.answer.set_value("enrolments 2026")
     context.runner.wait_idle()
     assert prompt.paid_on.text() == ""
-    assert "2026-2027 est terminée" in prompt.date_hint.text()
+    assert "2026-2027, car elle décide de leur exercice" in prompt.date_hint.text()
     assert_no_cut_text(wizard)
 
     # Without its year, the date would be that of this month.

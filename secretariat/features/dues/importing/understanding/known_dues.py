@@ -59,6 +59,7 @@ class KnownDues(Struct, frozen=True, kw_only=True):
 
     Attributes:
         open_on: The first day that is not locked, on which earlier payments are recorded.
+        financial_year_starts_on: The first day of today's financial year.
         calendar: The kind of the seasons, and their first month.
         running: Today's season.
         period: The list's season: the one that the user named, or else the running one.
@@ -77,6 +78,7 @@ class KnownDues(Struct, frozen=True, kw_only=True):
     currency: Currency
     is_club: bool
     open_on: date
+    financial_year_starts_on: date
     calendar: tuple[MembershipYearKind, int]
     running: MembershipPeriod
     period: MembershipPeriod

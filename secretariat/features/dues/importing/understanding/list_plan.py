@@ -9,7 +9,7 @@ from secretariat.core.structs import Struct
 from secretariat.features.dues.importing.understanding.findings import ListFindings
 from secretariat.features.dues.importing.understanding.list_context import ListImportContext
 from secretariat.features.dues.importing.understanding.list_summary import (
-    list_undated_past_years,
+    list_years_to_date,
 )
 from secretariat.features.dues.importing.understanding.listed_enrolments import ListedEnrolments
 from secretariat.features.dues.importing.understanding.listed_season import ListedSeason
@@ -69,11 +69,11 @@ class DuesPlan(Struct, frozen=True, kw_only=True):
 
     def choose_dates(self, paid_on: date) -> dict[int, date]:
         """Return the date of the undated payments of each season, by starting year."""
-        past_years = list_undated_past_years(self.context, self.findings)
+        asked_years = list_years_to_date(self.context, self.findings)
         years = {*self.context.years, *(claim.entry.year for claim, _amount in self.findings.gifts)}
-        if not past_years:
+        if not asked_years:
             return dict.fromkeys(years, paid_on)
 
-        # The date was asked for an ended season, and would take this season's money into an earlier financial year.
+        # The date was asked for an earlier season, and would take this season's money into an earlier financial year.
         default = get_default_payment_date(self.context.today)
-        return {year: paid_on if year in past_years else default for year in years}
+        return {year: paid_on if year in asked_years else default for year in years}

@@ -35,7 +35,7 @@ def summarize_payments(
         question=question,
         detail=detail,
         has_undated=any(claim.entry.received_on is None for claim in claims),
-        ended_seasons=tuple(context.years[year].label for year in list_undated_past_years(context, findings)),
+        seasons_to_date=tuple(context.years[year].label for year in list_years_to_date(context, findings)),
         columns=columns,
         has_old_cheques=_has_old_cheques(context, claims),
     )
@@ -70,13 +70,15 @@ def _has_old_cheques(context: ListImportContext, claims: Collection[ListedClaim]
     return not context.known.has_season_cheques
 
 
-def list_undated_past_years(context: ListImportContext, findings: ListFindings) -> list[int]:
-    """Return the starting years of the ended seasons for which payments without a date are to be recorded."""
+def list_years_to_date(context: ListImportContext, findings: ListFindings) -> list[int]:
+    """Return the starting years of the seasons with undated payments that may belong to an earlier financial year."""
     if not context.source.records_payments:
         return []
     claims = (claim for claim, _amount in (*findings.new_payments, *findings.gifts))
     years = {claim.entry.year for claim in claims if claim.entry.received_on is None}
-    return sorted(year for year in years & context.years.keys() if context.years[year].ends_on < context.today)
+    seasons = [context.years[year] for year in sorted(years & context.years.keys())]
+    first_on = context.known.financial_year_starts_on
+    return [season.year for season in seasons if season.ends_on < context.today or season.starts_on < first_on]
 
 
 def _is_estimated(context: ListImportContext, claim: ListedClaim) -> bool:
