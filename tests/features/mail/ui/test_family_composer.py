@@ -112,7 +112,9 @@ def test_persons_are_offered_no_merge_field_of_a_company(demo_window: MainWindow
     assert "SIRET" not in labels
 
 
-def test_copy_to_the_second_parent_can_be_declined(demo_window: MainWindow, user: SimulatedUser) -> None:
+def test_a_letter_to_one_address_is_copied_to_the_second_parent_only_on_request(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     app = demo_window.context.opened
     born_on = date(app.today.year - 9, 1, 1)
     child = add_person(
@@ -126,20 +128,21 @@ def test_copy_to_the_second_parent_can_be_declined(demo_window: MainWindow, user
     user.click(composer.header.back)
     user.wait(300)
     assert composer.options.parent_copies.isVisible()
-    assert "2" in composer.foot.send.text()
-
-    composer.options.parent_copies.click()
     assert "2" not in composer.foot.send.text()
     assert not composer.wants_parent_copies()
 
+    composer.options.parent_copies.click()
+    assert "2" in composer.foot.send.text()
+
 
 def compose_to_half_brothers(window: MainWindow, user: SimulatedUser) -> MailComposerPage:
-    """Write to two children of one mother. Only the first has a second parent."""
+    """Write to two children of one mother, and to an adult. Only the first child has a second parent."""
     app = window.context.opened
     born_on = date(app.today.year - 9, 1, 1)
     adam = add_person(app, "Adam Roux", born_on=born_on, email="a@example.org", extra={"second_email": "b@example.org"})
     tim = add_person(app, "Tim Roux", born_on=born_on, email="a@example.org")
-    return compose(window, user, WriteToMembersRoute((adam, tim)))
+    anne = add_person(app, "Anne Roy", email="anne@example.org")
+    return compose(window, user, WriteToMembersRoute((adam, tim, anne)))
 
 
 def list_rows_with_a_copy(composer: MailComposerPage) -> list[str]:
@@ -162,6 +165,14 @@ def test_a_declined_copy_leaves_the_list_of_recipients(demo_window: MainWindow, 
 
     assert list_rows_with_a_copy(composer) == []
     assert composer.options.copy_addresses.isHidden()
+
+
+def test_a_declined_copy_does_not_hold_for_the_next_mailing(demo_window: MainWindow, user: SimulatedUser) -> None:
+    compose_to_half_brothers(demo_window, user).options.parent_copies.click()
+
+    composer = compose(demo_window, user, WriteToMembersRoute(demo_window.context.opened.members.active_ids()))
+
+    assert composer.wants_parent_copies()
 
 
 def test_a_page_count_that_ends_while_another_letter_loads_is_ignored(

@@ -98,6 +98,7 @@ class MailComposerPage(BaseComposerPage):
         self.query = LiveQuery(self, context)
         self.editing = ComposerEditMode(self, parent=self)
         self.files: dict[str, str] = {}  # paths of the attached files, by name
+        self._has_chosen_copies = False
         self._repeat_guard = QTimer(self, singleShot=True)
         self._connect()
 
@@ -110,7 +111,7 @@ class MailComposerPage(BaseComposerPage):
         self.message.edit_requested.connect(self.editing.open)
         self.options.edit_requested.connect(self.editing.open)
         self.options.enclosures_changed.connect(self.refresh_summary)
-        self.options.parent_copies.clicked.connect(self.refresh_summary)
+        self.options.parent_copies.clicked.connect(self._on_parent_copies_clicked)
         self.options.bcc.clicked.connect(self._on_bcc_clicked)
         self.options.proof_requested.connect(self.sending.preview_proof)
 
@@ -213,6 +214,7 @@ class MailComposerPage(BaseComposerPage):
         self.added = {}
         self._test_sent_at = ""
 
+        self._has_chosen_copies = False
         self.options.bcc.setChecked(True)
         self.list.reset_filters()
         self.recipients.reset()
@@ -443,7 +445,15 @@ class MailComposerPage(BaseComposerPage):
         self.options.all_on_paper.setVisible(sole_recipient is None and has_email_by_default)
         emailed = self.recipients.list_emailed()
         self.options.all_on_paper.setChecked(not emailed)
+        if not self._has_chosen_copies:
+            # A letter to one address may be meant for that parent alone.
+            is_private = can_add_recipients(self.route) and len({addressee.email for addressee in emailed}) == 1
+            self.options.parent_copies.setChecked(not is_private)
         self._show_parent_copies(text.list_parent_copies(emailed))
+
+    def _on_parent_copies_clicked(self) -> None:
+        self._has_chosen_copies = True
+        self.refresh_summary()
 
     def _show_parent_copies(self, copies: Sequence[Sequence[Addressee]]) -> None:
         """Offer the copies to second parents and, unless they are declined, show where they go."""
