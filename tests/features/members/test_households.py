@@ -1,15 +1,23 @@
 """Test households and legal guardians."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.questions import answering
-from secretariat.features.members.commands import EditMember, GuardianDetails, NewGuardian
+from secretariat.features.members.commands import (
+    ChangeState,
+    CorrectDeparture,
+    EditMember,
+    GuardianDetails,
+    NewGuardian,
+)
+from secretariat.features.members.rules.members import State
 from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
 
@@ -155,3 +163,17 @@ def test_only_child_moves_with_a_parent_who_has_no_address(app: Application, fam
         edit(app, tom, street="9 quai Neuf")
 
     assert "9 QUAI NEUF" in app.members.addressees([tom])[tom].address_lines
+
+
+def test_a_guardian_recorded_as_dead_by_mistake_gets_her_children_back(app: Application, families: Families) -> None:
+    for child_id in (families.hugo, families.lea):
+        app.members.set_guardian(child_id, families.monique)
+    app.members.change_state(ChangeState(party_id=families.monique, state=State.DECEASED, since=app.today))
+    app.members.set_guardian(families.lea, families.jean_pierre)
+    app.store.clock = FixedClock(app.store.clock.now() + timedelta(days=1))
+    app.members.correct_departure(CorrectDeparture(party_id=families.monique, left_on=app.today))
+
+    app.members.correct_departure(CorrectDeparture(party_id=families.monique, left_on=None))
+
+    guardians = [app.members.member(child_id).guardian for child_id in (families.hugo, families.lea)]
+    assert [guardian and guardian.party_id for guardian in guardians] == [families.monique, families.jean_pierre]

@@ -13,11 +13,13 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
+from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.id_chunks import iter_id_filters
+from secretariat.db.journal_reading import load_deleted_rows
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.members.commands import AddMember, GuardianDetails, NewContact, NewGuardian
-from secretariat.features.members.models import Guardianship, Membership, Party
+from secretariat.features.members.models import Guardianship, Membership, MembershipState, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person
 from secretariat.features.members.mutations.households import (
     group_into_household,
@@ -222,6 +224,19 @@ def end_guardianships(unit: WriteUnit, guardian_id: int) -> None:
     """Leave without a guardian the children for whom a person acted."""
     for link in unit.session.scalars(select(Guardianship).filter_by(guardian_id=guardian_id)).all():
         unit.delete(link)
+
+
+def restore_guardianships(unit: WriteUnit, guardian_id: int, death_id: int) -> None:
+    """Give back to a guardian the children that the ``MembershipState`` of her death took, unless they have another."""
+    session = unit.session
+    entered_at = load_insertion_times(session, MembershipState.__tablename__, [death_id]).get(death_id)
+    links = load_deleted_rows(session, Guardianship.metadata.tables[Guardianship.__tablename__]).values()
+    child_ids = {
+        values.get("minor_id") for values, at in links if at == entered_at and values.get("guardian_id") == guardian_id
+    }
+    has_guardian = exists().where(Guardianship.minor_id == Party.id)
+    for child_id in session.scalars(select(Party.id).where(Party.id.in_(child_ids), ~has_guardian)).all():
+        unit.add(Guardianship(minor_id=child_id, guardian_id=guardian_id))
 
 
 def _get_or_create_guardian(unit: WriteUnit, guardian: NewGuardian) -> int:

@@ -85,6 +85,12 @@ def correct_departure(unit: WriteUnit, membership: Membership, left_on: date | N
     if not earlier:
         earlier.append(unit.add(MembershipState(membership_id=membership.id, state=State.ACTIVE, since=known_since)))
 
+    if ended_state is State.DECEASED and departures:
+        from secretariat.features.members.mutations.guardians import restore_guardianships  # not needed at start
+
+        # A death with another date ends them again below, so that a later correction still finds them.
+        restore_guardianships(unit, membership.party_id, departures[-1].id)
+
     for row in departures:
         unit.delete(row)
     membership.state = earlier[-1].state
