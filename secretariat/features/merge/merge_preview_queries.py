@@ -62,7 +62,7 @@ def build_merge_preview(
     ids = (kept.id, absorbed.id)
     identifying_keys = (*list_fields_tagged(REGISTRY_ID), "born_on")
     sign_keys = (*identifying_keys, *CONTACT_FACTS)
-    doubt = _format_doubt(differing, identifying_keys, kept.kind)
+    doubt = _format_doubt(differing, identifying_keys)
     shared_person_ids = [contact.person_id for pair in shared for contact in pair]
     obstacle = find_merge_obstacle(session, (*ids, *shared_person_ids))
 
@@ -93,7 +93,7 @@ def build_merge_preview(
     )
 
 
-def _format_doubt(differing: Sequence[FieldComparison], identifying_keys: Collection[str], kind: PartyKind) -> str:
+def _format_doubt(differing: Sequence[FieldComparison], identifying_keys: Collection[str]) -> str:
     """Return the warning that both records fill an identifying field differently, or an empty text."""
     titles = [
         field.title for field in differing if field.key in identifying_keys and field.kept.text and field.absorbed.text
@@ -101,10 +101,7 @@ def _format_doubt(differing: Sequence[FieldComparison], identifying_keys: Collec
     if not titles:
         return ""
 
-    doubt = _("These records differ in: {fields}. Check that they are really duplicates.", fields=format_list(titles))
-    if kind is PartyKind.ORGANISATION:
-        doubt += " " + _("If one took over the other, do not merge them: search the help for “absorption”.")
-    return doubt
+    return _("These records differ in: {fields}. Check that they are really duplicates.", fields=format_list(titles))
 
 
 def _describe_assemblies(session: Session, ids: tuple[int, int], on: date) -> Iterator[MergeEffect]:

@@ -8,7 +8,9 @@ from typing import Any
 
 from sqlalchemy import select
 
+from secretariat.core.errors import OperationCancelledError
 from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.models import Due
@@ -41,6 +43,9 @@ from secretariat.features.merge.unmerging import unmerge_records
 
 SEPARATION = "separation"
 """The counter-entry that undoes a merge which issued a credit note."""
+
+_SIREN_LENGTH = 9
+_RID_LENGTH = 7
 
 
 class MergeService(BaseService):
@@ -88,6 +93,7 @@ class MergeService(BaseService):
             if error := find_merge_obstacle(session, [*ids, *shared_person_ids]):
                 raise error
 
+            _confirm_same_company(*(unit.get(Party, id_) for id_ in ids))
             differing, _same = compare_fields(session, today, kept, absorbed)
             merge = unit.add(PartyMerge(kept_id=kept.id, absorbed_id=absorbed.id, merged_on=today))
             _merge_duplicate_dues(unit, command)
@@ -213,3 +219,27 @@ def _merge_shared_contacts(unit: WriteUnit, merge: PartyMerge, person_pairs: Seq
 def undo_merge(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     """Undo a merge that issued a credit note by unmerging, because a credit note is never deleted."""
     unmerge_records(unit, values["merge_id"])
+
+
+def _confirm_same_company(kept: Party, absorbed: Party) -> None:
+    """Ask before merging two registered companies, since a takeover would lose the dues of one of them.
+
+    Raises ``OperationCancelledError`` on a refusal.
+    """
+    numbers = {party.siret[:_SIREN_LENGTH] or party.ridet[:_RID_LENGTH] for party in (kept, absorbed)}
+    if len(numbers - {""}) < 2:
+        return
+
+    question = ActionQuestion(
+        title=_("Are “{name}” and “{other}” the same company?", name=kept.name, other=absorbed.name),
+        text=_(
+            "They have different registration numbers. If one took over the other, do not merge them: record the "
+            "departure of the one that was taken over."
+        ),
+        proposed=_("Merge"),
+        alternative=_("Do not merge"),
+        highlights_alternative=True,
+        needs_consent=True,
+    )
+    if chooses_alternative(question):
+        raise OperationCancelledError

@@ -22,7 +22,9 @@ def test_two_records_are_compared_merged_and_separated_by_their_numbers(run: Run
     assert wrong.code == 1
     assert "name" in wrong.err
 
-    assert run_json(*merge_command, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]
+    # The two companies have different SIRENs.
+    assert "--yes" in run("--db", demo, *merge_command).err
+    assert run_json("--yes", *merge_command, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]
     assert [(row["number"], row["kept"]) for row in run_json("merge", "--done")] == [
         (absorbed["number"], absorbed["name"])
     ]

@@ -10,7 +10,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import NotFoundError, StaleRecordError
+from secretariat.core.errors import NotFoundError, OperationCancelledError, StaleRecordError
+from secretariat.core.questions import answering
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
@@ -421,3 +422,16 @@ def test_the_preview_of_a_separation_names_the_number_of_the_absorbed_record(app
     merge(app, duplicates.old, duplicates.new)
     merge_row = app.merge.merges()[0]
     assert app.merge.preview_unmerge(merge_row.id).sections[0][0].endswith(merge_row.number)
+
+
+def test_merging_two_companies_with_different_sirens_asks_first(app: Application) -> None:
+    duplicates = prepare_duplicates(app)
+    edit(app, duplicates.new, siret="73282932000074")
+
+    with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
+        merge(app, duplicates.old, duplicates.new)
+    assert not app.merge.merges()
+
+    with answering(lambda _question: False):
+        merge(app, duplicates.old, duplicates.new)
+    assert len(app.merge.merges()) == 1

@@ -10,12 +10,12 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.gc_control import pause_gc
-from secretariat.core.i18n import N_, document_language
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
-from secretariat.core.questions import answering
+from secretariat.core.questions import ActionQuestion, answering, chooses_alternative
 from secretariat.db.server_limits import wait_for_other_imports
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
@@ -181,10 +181,33 @@ class ParticipantImportActions(BaseService):
             event = lock_event(unit, command.event_id)
             understood = _understand(unit.session, event, command, unit.now)
             _check_understood(understood)
+            _confirm_event(unit, event, understood)
             result = _save(unit, event, understood, PaymentInquiry(command.payments, understood.context.today))
             if understood.layout and understood.plan.ticked:
                 save_answers(unit, event, understood.command, understood.layout.table, understood.plan)
             return result
+
+
+def _confirm_event(unit: WriteUnit, event: Event, understood: UnderstoodParticipants) -> None:
+    """Ask before importing tickets that another event has. Raises ``OperationCancelledError`` on a refusal."""
+    other_title = find_event_with_same_tickets(unit.session, event.id, understood.context)
+    if not other_title or not understood.plan.ticked:
+        return
+
+    question = ActionQuestion(
+        title=_("Is this list for “{title}”?", title=event.title),
+        text=_(
+            "Some of these tickets are already recorded for “{title}”. Check the event, or the payments will be "
+            "counted twice.",
+            title=other_title,
+        ),
+        proposed=_("Import anyway"),
+        alternative=_("Do not import"),
+        highlights_alternative=True,
+        needs_consent=True,
+    )
+    if chooses_alternative(question):
+        raise OperationCancelledError
 
 
 def _understand(session: Session, event: Event, command: ImportParticipants, now: datetime) -> UnderstoodParticipants:

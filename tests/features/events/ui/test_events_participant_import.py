@@ -16,8 +16,9 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.errors import UserError
+from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.progress import Progress
+from secretariat.core.questions import answering
 from secretariat.core.routes import EventRoute
 from secretariat.db.store import Store
 from secretariat.features.events.commands.events import RegisterParticipant
@@ -236,6 +237,22 @@ def test_the_dialog_warns_of_tickets_imported_for_another_event_and_of_an_untick
     assert any("Soirée" in widget.text() for widget in dialog.problem.findChildren(QLabel) if widget.isVisible())
     assert dialog.footer_hint.whole_text().startswith("1 personne s’est désistée")
     user.press("Esc")
+
+
+@pytest.mark.gate
+def test_tickets_that_another_event_has_are_imported_only_after_a_question(app: Application) -> None:
+    other = app.events.create_event(draft("Soirée", date(2027, 6, 22)))
+    app.tickets.import_participants(build_list_import(other, HELLOASSO, TWELVE_TICKETS[2]))
+    command = build_list_import(1, HELLOASSO, TWELVE_TICKETS[2])
+    before = registrations_by_name(app, 1).keys()
+
+    with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
+        app.tickets.import_participants(command)
+    assert registrations_by_name(app, 1).keys() == before
+
+    with answering(lambda _question: False):
+        app.tickets.import_participants(command)
+    assert registrations_by_name(app, 1).keys() > before
 
 
 def test_a_file_without_headers_shows_its_columns_first(screen: Screen, user: SimulatedUser, tmp_path: Path) -> None:
