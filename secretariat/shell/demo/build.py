@@ -33,6 +33,7 @@ class NotADemonstrationError(UserError):
 class _FileFacts(NamedTuple):
     is_replaceable: bool
     last_meeting_day: str  # in ISO format; empty if there is no meeting
+    has_user_entries: bool = False
 
 
 def remove_old_demo(file: Path) -> None:
@@ -78,6 +79,14 @@ def is_demo_reusable(file: Path, today: date) -> bool:
     return facts.is_replaceable and is_current and facts.last_meeting_day >= today.isoformat()
 
 
+def has_user_worked_in(file: Path) -> bool:
+    """Return whether the file is a demonstration in which somebody has entered something, which may be real."""
+    if not file.exists():
+        return False
+    facts = _inspect_file(file)
+    return facts.is_replaceable and facts.has_user_entries
+
+
 def _inspect_file(file: Path) -> _FileFacts:
     """Read whether the file may be replaced, as a demonstration may, and the day of its last meeting.
 
@@ -91,11 +100,15 @@ def _inspect_file(file: Path) -> _FileFacts:
             return _FileFacts(is_replaceable=True, last_meeting_day="")
         association = connection.execute("SELECT is_demonstration FROM association").fetchone()
         (last_meeting,) = connection.execute("SELECT max(held_on) FROM meeting").fetchone()
+        # The actions that built a demonstration cannot be undone.
+        user_entry = connection.execute("SELECT 1 FROM journal_entry WHERE is_undoable LIMIT 1").fetchone()
 
     if association is None:
         return _FileFacts(is_replaceable=True, last_meeting_day=last_meeting or "")
     (is_demonstration,) = association
-    return _FileFacts(is_replaceable=bool(is_demonstration), last_meeting_day=last_meeting or "")
+    return _FileFacts(
+        is_replaceable=bool(is_demonstration), last_meeting_day=last_meeting or "", has_user_entries=bool(user_entry)
+    )
 
 
 @document_language()

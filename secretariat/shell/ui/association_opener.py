@@ -318,20 +318,20 @@ class AssociationOpener(QObject):
         )
 
     def make_demonstration(self, profile: str = "metropole") -> None:
-        """Build a demonstration association in the documents folder, in a file of its own, and open it."""
+        """Open a demonstration in the documents folder. It is built afresh, unless the user has worked in it."""
         if main := self._close_if_viewer():
             main.make_demonstration(profile)
             return
-        from secretariat.shell.demo.build import build_demo
+        from secretariat.shell.demo.build import has_user_worked_in
 
-        self._create_demonstration(_get_demonstration_file(profile), partial(build_demo, profile=profile))
+        self._open_demonstration(_get_demonstration_file(profile), profile, has_user_worked_in)
 
     def switch_demonstration(self) -> None:
         """Open the cluster from the demonstration club, or the reverse. It is built only if it cannot be reused."""
         if main := self._close_if_viewer():
             main.switch_demonstration()
             return
-        from secretariat.shell.demo.build import CLUB_PROFILE, CLUSTER_PROFILE, build_demo, is_demo_reusable
+        from secretariat.shell.demo.build import CLUB_PROFILE, CLUSTER_PROFILE, has_user_worked_in, is_demo_reusable
 
         context = self._window.context
         is_cluster = context.member_kind.has_organisations
@@ -345,6 +345,10 @@ class AssociationOpener(QObject):
                 file = file.with_stem(f"{file.stem}-2")
 
         today = context.today()
+        self._open_demonstration(file, profile, lambda file: has_user_worked_in(file) or is_demo_reusable(file, today))
+
+    def _open_demonstration(self, file: Path, profile: str, can_reuse: Callable[[Path], bool]) -> None:
+        from secretariat.shell.demo.build import build_demo
 
         def on_checked(is_reusable: bool) -> None:
             if is_reusable:
@@ -352,7 +356,8 @@ class AssociationOpener(QObject):
             else:
                 self._create_demonstration(file, partial(build_demo, profile=profile))
 
-        act(context, lambda _progress: is_demo_reusable(file, today), on_done=on_checked, owner=self)
+        context = self._window.context
+        act(context, lambda _progress: can_reuse(file), on_done=on_checked, on_refused=self._show_error, owner=self)
 
     def _create_demonstration(self, file: Path, fill: Callable[[Application, Progress], None]) -> Job:
         settings = self._window.settings
