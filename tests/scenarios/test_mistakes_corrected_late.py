@@ -372,9 +372,14 @@ def test_a_class_stopped_on_the_day_of_a_payment_frees_the_same_money_if_typed_l
     assert [payment.credit for payment in late.list_advances(BEA)] == [100]
 
 
-def test_a_transfer_that_names_a_season_is_not_proposed_for_a_sisters_due_of_another(files: Files) -> None:
+@pytest.mark.parametrize(
+    ("day", "amount"), [(date(2027, 2, 27), 45), (JULY, 45), pytest.param(JULY, 60, marks=pytest.mark.release)], ids=str
+)
+def test_a_transfer_that_names_a_season_is_not_proposed_for_a_sisters_due_of_another(
+    files: Files, day: date, amount: int
+) -> None:
     treasurer, _other = files
-    lines = (StatementLine(date(2027, 2, 27), "VIR LOU MARIN COTISATION 2026-2027", Decimal(45)),)
+    lines = (StatementLine(day, "VIR LOU MARIN COTISATION 2026-2027", Decimal(amount)),)
     facts = [
         Join(FIRST_DAY, LOU, 2026, "Adulte"),
         Pay(FIRST_DAY, 1, LOU, Decimal(60), CASH),
@@ -388,7 +393,8 @@ def test_a_transfer_that_names_a_season_is_not_proposed_for_a_sisters_due_of_ano
         enter_on(treasurer, fact.day, fact)
 
     assert treasurer.find_due(MIA, 2027).balance == 60
-    assert [payment.credit for payment in treasurer.list_advances(LOU)] == [45]
+    assert [payment.credit for payment in treasurer.list_advances(LOU)] == [amount]
+    assert get_asked(treasurer, LOU) is None
 
 
 def test_a_transfer_whose_bank_line_is_locked_can_be_given_that_lines_date(files: Files) -> None:

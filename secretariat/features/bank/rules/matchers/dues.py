@@ -318,7 +318,7 @@ class DuesMatcher:
     def _list_uncalled(self, parsed: ParsedBankLine, party_id: int, amount: Decimal | None = None) -> list[UncalledDue]:
         """List by season the expected dues that a line names, or else those that could be paid on its date.
 
-        Without a headcount, they are in the bracket that costs ``amount``.
+        A line that names another season pays none. Without a headcount, they are in the bracket that costs ``amount``.
         """
         dues = [due for due in self._uncalled.get(party_id, ()) if (due.party_id, due.year) not in self._enrolled]
         by_year = {due.year: due for due in dues if due.price is None}
@@ -329,6 +329,7 @@ class DuesMatcher:
         if named or any(parsed.names_season(due.year, due.label) for due in self._open[party_id].values()):
             return named
         day = parsed.line.booked_on
+        dues = [due for due in dues if not parsed.names_other_season(due.year, due.label)]
         return [due for due in dues if day <= due.last_on and not was_too_far_ahead(due.starts_on, day, self._today)]
 
     def _list_debts(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> list[MatchableDue]:
@@ -431,7 +432,7 @@ class DuesMatcher:
         assert year is not None  # the line names another season than that of the debts
         party_id = candidate.party_id
         is_later = all(due.year < year for due in self._open[party_id].values())
-        named = [due for due in renewals if due.amount and not parsed.names_other_season(due.year, due.label)]
+        named = [due for due in renewals if due.amount]
         is_exact = any(due.amount == parsed.line.amount for due in named)
 
         if is_later and candidate.is_payer and not is_exact:
