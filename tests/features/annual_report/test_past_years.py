@@ -10,6 +10,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.annual_report.rules import ReportCard
+from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.members.commands import EditMember, SetHeadcount
 from tests.helpers.backdating import on_day
 from tests.helpers.services.report_sample import create_with_members
@@ -34,6 +35,34 @@ def test_a_firm_that_moved_since_counts_in_its_former_departement(app: Applicati
 
     assert count(app, 2026, ReportCard.PLACES) == {"Deux-Sèvres": 1}
     assert count(app, 2027, ReportCard.PLACES) == {"Vienne": 1}
+
+
+def cover(app: Application, *departements: str) -> None:
+    detail = app.association.detail()
+    app.association.update_association(
+        UpdateAssociation(version=detail.version, territory=detail.territory, departements=departements)
+    )
+
+
+def test_a_past_year_keeps_the_departements_that_were_covered_then(app: Application, clock: FixedClock) -> None:
+    create_with_members(app, {"postcode": "79000"}, {"postcode": "33000"})
+    clock.instant += timedelta(days=365)
+    before = count(app, 2027, ReportCard.PLACES)
+
+    cover(app, "33")
+
+    assert count(app, 2027, ReportCard.PLACES) == before == {"Deux-Sèvres": 1, "Hors territoire": 1}
+    assert count(app, 2028, ReportCard.PLACES) == {"Gironde": 1, "Hors territoire": 1}
+
+
+def test_the_departements_of_the_first_day_hold_for_earlier_years(app: Application, clock: FixedClock) -> None:
+    create_with_members(app, {"postcode": "79000"}, {"postcode": "33000"})
+    cover(app, "79", "33")
+
+    clock.instant += timedelta(days=30)
+    cover(app, "33")
+
+    assert count(app, 2026, ReportCard.PLACES) == {"Deux-Sèvres": 1, "Gironde": 1}
 
 
 def test_a_firm_that_changed_its_fields_since_counts_in_the_former_ones(app: Application) -> None:

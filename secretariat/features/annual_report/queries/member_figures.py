@@ -104,7 +104,7 @@ def _count_areas(
     context: ReportContext, day: date, lines: dict[int, FigureSourceLine], with_jobs: dict[int, FigureSourceLine]
 ) -> Iterator[CountedFigure]:
     """Yield the members and jobs by area; those of the territory are listed even without a member."""
-    areas: dict[str, list[int]] = {code: [] for code in context.territory}
+    areas: dict[str, list[int]] = {code: [] for code in context.get_territory(day)}
     areas |= group_by_key(lines, lambda id_: context.get_member_area(id_, day))
 
     covered = {area: ids for area, ids in areas.items() if ids and area not in (OUTSIDE, UNKNOWN)}

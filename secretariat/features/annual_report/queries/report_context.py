@@ -15,8 +15,9 @@ from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import departement_name
 from secretariat.features.annual_report.models import TypedFigure
 from secretariat.features.annual_report.queries.counted_records import MembershipDates, load_membership_dates
+from secretariat.features.annual_report.queries.covered_areas import load_covered_departements
 from secretariat.features.annual_report.rules import FigureSourceLine, SourceLineKind
-from secretariat.features.association.queries import load_association, load_enabled_features, load_member_kind
+from secretariat.features.association.queries import load_enabled_features, load_member_kind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.consents import load_publication_withdrawals
@@ -41,13 +42,13 @@ class ReportContext:
         self.session = session
         self.now = now
         self.counts_managers = counts_managers
-        self.territory: Sequence[str] = load_association(session).departements
         self.features = load_enabled_features(session)
         self.member_kind = load_member_kind(session)
         self.coverage = load_member_coverage(session, now)
         self._first_month = load_common_season(session, now.date()).starts_on.month
         self._records_by_day: dict[date, dict[int, SeasonMember]] = {}
         self._former_places_by_day: dict[date, dict[int, FormerPlace]] = {}
+        self._territory_by_day: dict[date, Sequence[str]] = {}
         self._enrolled_by_span: dict[AccountingPeriod, dict[int, SeasonMember] | None] = {}
 
     @cached_property
@@ -196,6 +197,12 @@ class ReportContext:
         town: str = former.city if former else self.parties[party_id].city
         return town
 
+    def get_territory(self, day: date) -> Sequence[str]:
+        """Return the codes of the départements that the association covered on a day."""
+        if day not in self._territory_by_day:
+            self._territory_by_day[day] = load_covered_departements(self.session, day)
+        return self._territory_by_day[day]
+
     def get_member_area(self, party_id: int | None, day: date) -> str:
         """Return a member's département or province code on a day, ``OUTSIDE`` or ``UNKNOWN``; None is ``GUESTS``."""
         if party_id is None:
@@ -205,7 +212,8 @@ class ReportContext:
         code: str = former.departement if former else self.parties[party_id].departement
         if not code:
             return UNKNOWN
-        if self.territory and code not in self.territory:
+        territory = self.get_territory(day)
+        if territory and code not in territory:
             return OUTSIDE
         return code
 
