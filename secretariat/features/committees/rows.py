@@ -84,6 +84,7 @@ class MandateRow(Struct, frozen=True, kw_only=True):
     replaces_id: int | None = None
     replaces: str = ""
     is_continuation: bool = False  # of the same person’s seat, after a change of office
+    earlier_start: date | None = None  # of the mandates that it continues with the same title
     ratified_on: date | None = None
     end_reason: str = ""
     signature: SignaturePower | None = None
@@ -100,6 +101,11 @@ class MandateRow(Struct, frozen=True, kw_only=True):
     def reason_ended(self) -> str:
         """Return the reason to show: a death or an exclusion, otherwise the one entered."""
         return self.ending_departure.reason if self.ending_departure else self.end_reason
+
+    @property
+    def held_since(self) -> date:
+        """Return the start to show. A mandate is split when its office becomes shared, but its holder stays."""
+        return self.earlier_start or self.starts_on
 
     @property
     def last_on(self) -> date | None:

@@ -5,12 +5,15 @@ from datetime import timedelta
 import pytest
 
 from secretariat import bootstrap
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.board_rules import BoardLine, Seat
 from secretariat.features.committees.commands import SaveBoard
+from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
+from secretariat.features.committees.ui.shared.mandate_columns import build_mandate_columns
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.voting.commands import StatedCandidate
@@ -82,6 +85,23 @@ def test_an_elected_co_treasurer_marks_the_treasurer_who_stays_and_signs_too(clu
     assert "quitte" not in club.statement()
     signers = {(row.name, row.title) for row in club.app.association.signers()}
     assert signers >= {("Bruno Caron", "Trésorier"), ("Denise Roy", "Co-trésorière")}
+
+
+@pytest.mark.parametrize("seat", [Seat.BOTH, Seat.BUREAU])
+def test_a_treasurer_who_is_joined_by_a_co_treasurer_keeps_the_date_on_which_he_took_office(club, seat):
+    took_office_on = club.day - timedelta(days=200)
+    line = BoardLine(person=club.bruno, seat=seat, offices=(Office.TREASURER,))
+    club.app.committees.save_board(SaveBoard(lines=(line,), changed_on=took_office_on))
+
+    club.elect(candidates=(StatedCandidate(person=club.denise, offices=(Office.TREASURER,), title="Co-trésorière"),))
+
+    since = next(column for column in build_mandate_columns(lambda: club.day) if column.key == "since")
+    with club.app.store.read() as unit:
+        rows = [row for row in load_mandate_rows(unit.session, club.day) if row.is_in_office_after(club.day)]
+    assert {(row.person_id, since.text(row)) for row in rows} == {
+        (club.bruno, format_short_date(took_office_on)),
+        (club.denise, format_short_date(club.day)),
+    }
 
 
 def test_a_co_treasurer_who_is_entered_by_hand_joins_the_treasurer(club):

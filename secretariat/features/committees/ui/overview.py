@@ -278,12 +278,12 @@ def list_shown_seats(details: Sequence[CommitteeDetail]) -> list[tuple[Committee
 def _format_term(seat: MandateRow) -> str:
     """Describe a mandate's term, e.g. « du 12/06/2024 au 12/06/2027 · lot 2 · coopté »."""
     end = seat.last_on
-    if seat.starts_on == SINCE_ALWAYS:
+    if seat.held_since == SINCE_ALWAYS:
         text = "" if end is None else _("until {date}", date=format_short_date(end))
     elif end is None:
-        text = _("since {date}", date=format_short_date(seat.starts_on))
+        text = _("since {date}", date=format_short_date(seat.held_since))
     else:
-        text = _("from {start} to {end}", start=format_short_date(seat.starts_on), end=format_short_date(end))
+        text = _("from {start} to {end}", start=format_short_date(seat.held_since), end=format_short_date(end))
 
     parts = [text]
     if seat.is_overdue:

@@ -348,7 +348,9 @@ def _build_event_line(attendance: AttendedRow, key: str, person: str, on: date, 
 
 def _iter_mandate_lines(session: Session, party_id: int, on: date) -> Iterator[MemberTimelineEntry]:
     has_volunteering = "volunteering" in load_enabled_features(session)
-    for mandate in sorted(load_party_mandate_rows(session, party_id, on), key=lambda row: row.id, reverse=True):
+    mandates = load_party_mandate_rows(session, party_id, on)
+    continued_ids = {mandate.replaces_id for mandate in mandates if mandate.earlier_start}
+    for mandate in sorted(mandates, key=lambda row: row.id, reverse=True):
         is_joinable = mandate.committee_kind in JOINABLE_KINDS
         if is_joinable and not has_volunteering:
             continue
@@ -357,7 +359,7 @@ def _iter_mandate_lines(session: Session, party_id: int, on: date) -> Iterator[M
         detail = join_details(mandate.committee, mandate.title)
         ended_on = mandate.in_office_until if mandate.ending_departure else mandate.ended_on
 
-        if mandate.starts_on != SINCE_ALWAYS:
+        if mandate.starts_on != SINCE_ALWAYS and mandate.earlier_start is None:
             yield _build_governance_line(
                 key=f"mandate:{mandate.id}",
                 title=_("Mandate of {name} begins", name=mandate.person),
@@ -365,7 +367,7 @@ def _iter_mandate_lines(session: Session, party_id: int, on: date) -> Iterator[M
                 on=mandate.starts_on,
                 route=route,
             )
-        if ended_on is not None:
+        if ended_on is not None and mandate.id not in continued_ids:
             yield _build_governance_line(
                 key=f"ended:{mandate.id}",
                 title=_("Mandate of {name} ends", name=mandate.person),

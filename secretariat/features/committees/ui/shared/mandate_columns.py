@@ -53,9 +53,9 @@ def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
         TableColumn(
             key="since",
             title=lambda: _("Since"),
-            text=lambda row: "—" if row.starts_on == SINCE_ALWAYS else format_short_date(row.starts_on),
+            text=lambda row: "—" if row.held_since == SINCE_ALWAYS else format_short_date(row.held_since),
             width=96,
-            sort=lambda row: row.starts_on,
+            sort=lambda row: row.held_since,
         ),
         TableColumn(
             key="until",
