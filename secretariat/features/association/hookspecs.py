@@ -37,6 +37,9 @@ FINANCIAL_YEAR_CHANGES: Hook[Callable[[WriteUnit], None]] = Hook()
 SIGNERS: Hook[Callable[[Session, date], tuple[SignerRow, ...]]] = Hook()
 """Load who may sign on a date. The one implementation is that of the feature that knows the mandates."""
 
+ALL_TIME_SIGNERS: Hook[Callable[[Session], list[SignerRow]]] = Hook()
+"""Load everybody who may ever have signed, once for each of her titles, without her signature."""
+
 SIGNER_QUESTION: Hook[Callable[[Session, date, str], SignerQuestion]] = Hook()
 """Load what the form needs to ask who signs, for a choice of signers that names nobody on a date."""
 

@@ -48,10 +48,11 @@ class Mailing(Record):
 
 
 class MailingSource(Record):
-    """The signers and the choices of a mailing with drafts or letters, which may be out of date before they leave.
+    """The signers and the choices of a mailing, which may be out of date before it leaves.
 
     ``signers`` maps the id of each person who signs to her signing offices. ``recipe`` is a ``MailingRecipe``, or None
-    for a mailing that the composer did not make. ``party_id`` is the only recipient, if the text is for one alone.
+    for a mailing that the composer did not make, or that has no draft or letter. ``party_id`` is the only recipient, if
+    the text is for one alone.
     """
 
     __tablename__ = "mailing_source"

@@ -8,6 +8,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
+from sqlalchemy import delete
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -17,9 +18,10 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.mail.letter_reprinting import print_letters
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.models import MailingSource
 from secretariat.features.mail.routes import RemakeMailingRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import MailAttachment
-from secretariat.features.mail.rules.message_states import MessageState
+from secretariat.features.mail.rules.message_states import MessageState, StaleReason
 from secretariat.features.mail.service.remaking import OutdatedMailingError, OutdatedSignerError
 from secretariat.features.mail.templates import load_correspondence
 from secretariat.features.meetings.routes import SendMinutesRoute
@@ -33,17 +35,20 @@ from tests.helpers.services.after_the_assembly import held
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 PLAN = MailAttachment(name="Plan.txt", content=b"plan", media_type="text/plain")
+SENDER = "bureau@exemple.fr"
 
 
 class SignedMailing:
-    """Drafts to Anne and Bruno, but not to Chloé, that the president Victor signs."""
+    """Messages to Anne and Bruno, but not to Chloé, that the president Victor signs."""
 
-    def __init__(self, app: Application) -> None:
+    def __init__(self, app: Application, channel: Channel = Channel.EMAIL, sender: str = "") -> None:
         self.app = app
         create_club(app)
         self.victor = add_person(app, "Victor Barre")
+        address = {"street": "1, rue Haute", "postcode": "79000", "city": "Niort"}
         self.readers = [
-            add_person(app, f"{name} Roux", email=f"{name}@exemple.fr") for name in ("Anne", "Bruno", "Chloe")
+            add_person(app, f"{name} Roux", email=f"{name}@exemple.fr", **address)
+            for name in ("Anne", "Bruno", "Chloe")
         ]
         self.bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
         self.elect(self.victor, days_ago=100)
@@ -51,7 +56,13 @@ class SignedMailing:
         text = load_correspondence(app, WriteToMembersRoute(tuple(self.readers), "welcome"), {})
         assert [signer.name for signer in text.chosen_signers] == ["Victor Barre"]
         text = replace(text.with_body("Le gala est avancé."), subject="Gala", attached_files=(PLAN,))
-        self.id = queue_mailing(app, text, dict.fromkeys(self.readers[:2], (Channel.EMAIL,)), enclosures=[PLAN.name])
+        channels = dict.fromkeys(self.readers[:2], (channel,))
+        self.id = queue_mailing(app, text, channels, enclosures=[PLAN.name], sender=sender, held_s=0)
+
+    def forget_signers(self) -> None:
+        """Leave the mailing as version 2.0.0 stored it."""
+        with self.app.store.write_upkeep("") as unit:
+            unit.session.execute(delete(MailingSource))
 
     def elect(self, person_id: int, days_ago: int = 0) -> None:
         starts_on = self.app.today - timedelta(days=days_ago)
@@ -81,6 +92,46 @@ def test_a_draft_whose_signer_has_died_does_not_open(mailing: SignedMailing, day
 
     with pytest.raises(OutdatedSignerError, match="Victor Barre"):
         mailing.open_draft()
+
+
+@pytest.mark.parametrize("channel", [Channel.EMAIL, pytest.param(Channel.PAPER, marks=pytest.mark.release)])
+def test_a_mailing_of_an_earlier_version_is_stopped_by_the_death_of_its_signer(
+    app: Application, channel: Channel
+) -> None:
+    mailing = SignedMailing(app, channel)
+    mailing.forget_signers()
+    app.outbox.check_not_outdated(mailing.id)
+
+    mailing.record_death(days_ago=10)
+
+    with pytest.raises(OutdatedSignerError, match="Victor Barre"):
+        app.outbox.check_not_outdated(mailing.id)
+
+
+def test_a_mailing_of_an_earlier_version_is_not_stopped_by_a_former_officer_who_did_not_sign(
+    app: Application, mailing: SignedMailing
+) -> None:
+    mailing.forget_signers()
+    mailing.elect(mailing.readers[0], days_ago=400)
+
+    mailing.open_draft()
+
+
+@pytest.mark.parametrize("is_earlier_version", [False, True])
+def test_a_queued_email_does_not_leave_once_its_signer_is_replaced(
+    app: Application, clock: FixedClock, is_earlier_version: bool
+) -> None:
+    mailing = SignedMailing(app, sender=SENDER)
+    if is_earlier_version:
+        mailing.forget_signers()
+    clock.instant += timedelta(days=1)
+    assert app.outbox.claim_next_email(SENDER) is not None
+
+    mailing.elect(mailing.readers[2])
+
+    assert app.outbox.claim_next_email(SENDER) is None
+    _first, second = app.outbox.messages(mailing.id)
+    assert (second.state, second.reply) == (MessageState.WITHDRAWN, StaleReason.SIGNATURE)
 
 
 def test_an_outdated_draft_can_still_be_confirmed_with_its_date(

@@ -67,6 +67,21 @@ def load_signer_rows(session: Session, on: date) -> tuple[SignerRow, ...]:
     return tuple(signers)
 
 
+@document_language()
+def load_all_time_signers(session: Session) -> list[SignerRow]:
+    """Load a row for each office ever held, and for each person who was let sign without an office."""
+    signers = [
+        SignerRow(name=row.person, title=row.title, person_id=row.person_id, offices=collect_signing_offices([row]))
+        for row in load_officer_mandates(session, date.min)
+        if row.function is not MandateFunction.MEMBER
+    ]
+    others = select(Party.id, Party.name, Signature.title).join(Signature, Signature.person_id == Party.id)
+    signers += [
+        SignerRow(name=name, title=title, person_id=id_) for id_, name, title in session.execute(others) if title
+    ]
+    return signers
+
+
 def _select_signing_mandates(mandates: list[MandateRow], on: date) -> list[MandateRow]:
     """Select the offices held at the end of a date, in order of rank. An overdue one counts until it is replaced."""
     held = [row for row in select_last_known(mandates, on) if row.function is not MandateFunction.MEMBER]

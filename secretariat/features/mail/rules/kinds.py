@@ -26,6 +26,9 @@ BILLING_MAILING_KINDS = frozenset(
 )
 """Kinds of mailing that go to the billing contact."""
 
+SELF_SIGNED_MAILING_KINDS = frozenset({"invoice", "credit_note", "partial_credit_note", "tax_receipt"})
+"""Kinds of mailing that only carry an issued paper, whose signature stays valid."""
+
 NEWS_MAILING_KINDS = frozenset(
     {"letter", "newsletter", "convocation", "cancellation", "invitation", "event_reminder", "event_change"}
 )

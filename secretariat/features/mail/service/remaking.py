@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import date
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -12,18 +11,16 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_list
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.association.signers import load_signers
 from secretariat.features.mail.commands import MailingRecipe, QueueMailing
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, MailingSource, Message, MessageFile
 from secretariat.features.mail.queries.contents import load_message_content
+from secretariat.features.mail.queries.former_signers import list_former_signers
 from secretariat.features.mail.queries.pending_messages import PendingMessage
 from secretariat.features.mail.recipes import parse_recipe, serialize_recipe
 from secretariat.features.mail.rows import MailAttachment
 from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, MessageState, StaleReason
 from secretariat.features.mail.service.outbox_service_base import OutboxBase
-from secretariat.features.members.models import Party
-from secretariat.features.members.queries.merges import resolve_merged_party_id
 from secretariat.features.members.rules.members import Channel
 
 
@@ -86,7 +83,7 @@ class RemakeActions(OutboxBase):
             if is_corrected and _load_unsent(session, mailing.id, StaleReason.TEXT):
                 return OutdatedMailingError(N_("The minutes were corrected after this message was prepared."))
 
-        names = _list_former_signers(session, mailing.id, self._today(unit))
+        names = list_former_signers(session, mailing, self._today(unit))
         if names and _load_unsent(session, mailing.id, StaleReason.SIGNATURE):
             message = N_("This message bears the signature of {names}, which is no longer valid.")
             return OutdatedSignerError(message, names=format_list(names))
@@ -101,38 +98,23 @@ def _load_unsent(session: Session, mailing_id: int, reason: StaleReason) -> Sequ
     return session.scalars(query).all()
 
 
-def _list_former_signers(session: Session, mailing_id: int, today: date) -> list[str]:
-    """List the names of a mailing's signers who may no longer sign, or not for the same office."""
-    signers = session.scalar(select(MailingSource.signers).filter_by(mailing_id=mailing_id))
-    if not signers:
-        return []
-
-    offices_by_id = {signer.person_id: signer.offices for signer in load_signers(session, today)}
-    names = []
-    for stored_id, offices in signers.items():
-        person_id = resolve_merged_party_id(session, int(stored_id))
-        if person_id not in offices_by_id or not offices_by_id[person_id].issuperset(offices):
-            person = session.get(Party, person_id)
-            names.append(person.name if person else "?")
-    return names
-
-
 def store_source(unit: WriteUnit, mailing: Mailing, command: QueueMailing) -> None:
-    """Store the signers and the recipe of a new mailing, if its drafts or letters may have to be made again."""
+    """Store the signers of a new mailing, and its recipe if its drafts or letters may have to be made again."""
     in_mailing = Message.mailing_id == mailing.id
     signers = {str(signer.person_id): sorted(signer.offices) for signer in command.signers if signer.person_id}
     manual = select(Message.id).where(in_mailing, Message.state.in_(MANUAL_SEND_STATES)).limit(1)
     kinds = find_mailing_kinds(mailing.kind, mailing.about_table)
     may_be_corrected = any(StaleReason.TEXT in kind.stale_checks.values() for kind in kinds)
-    if not (signers or may_be_corrected) or unit.session.scalar(manual) is None:
+    if not (signers or may_be_corrected):
         return
 
+    recipe = command.recipe if unit.session.scalar(manual) else None
     first_id, *other_ids = unit.session.scalars(select(Message.party_id).where(in_mailing).distinct().limit(2))
     unit.add(
         MailingSource(
             mailing_id=mailing.id,
             party_id=None if other_ids else first_id,
             signers=signers,
-            recipe=serialize_recipe(command.recipe) if command.recipe else None,
+            recipe=serialize_recipe(recipe) if recipe else None,
         )
     )

@@ -16,13 +16,14 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import Select, Update, and_, bindparam, func, or_, select, update
 
-from secretariat.db.change_journal import counter
+from secretariat.db.change_journal import counter, journal_change
 from secretariat.db.column_types import UtcDateTime
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.holds import CLOCK_TOLERANCE, IS_HELD, build_hold_parameters
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.contents import MessagePartsCache, load_message_content
+from secretariat.features.mail.queries.former_signers import list_former_signers
 from secretariat.features.mail.refusal_streak import RefusalStreak, RefusedEmail
 from secretariat.features.mail.rows import ClaimedEmail
 from secretariat.features.mail.rules.message_states import (
@@ -41,6 +42,7 @@ _NOTIFY_INTERVAL_S = 2.0
 _PREFETCH_COUNT = 32
 _MAX_MAILING_AGE = timedelta(days=7)  # older mailings are left out when recent e-mails are counted
 
+_LAST_CHANGE_ID = select(func.max(journal_change.c.id))
 _COLUMNS = Message.__table__.c
 _Claimed = namedtuple("_Claimed", _COLUMNS.keys())  # type: ignore[misc]  # a read-only row of ``Message``
 _UPDATE_MESSAGE = update(Message.__table__).values(version=_COLUMNS.version + 1)  # type: ignore[arg-type]
@@ -82,6 +84,7 @@ class SendQueueActions(OutboxBase):
     """Manage the send queue. These actions are in no undo history, and notify screens only periodically."""
 
     _mailing_cache: _CachedMailing | None = None
+    _signers_check: tuple[object, bool] = (None, False)  # (what the last answer depends on, that answer)
     _notified_at = 0.0  # the ``time.monotonic`` at which screens were last told of sent e-mails
 
     def _load_cached_mailing(self, unit: WriteUnit, mailing_id: int) -> _CachedMailing:
@@ -92,6 +95,16 @@ class SendQueueActions(OutboxBase):
             cached = _CachedMailing(copy, load_time_zone(unit.session), MessagePartsCache(_PREFETCH_COUNT))
             self._mailing_cache = cached
         return cached
+
+    def _has_former_signer(self, unit: WriteUnit, mailing: Mailing, time_zone: str) -> bool:
+        """Return whether a mailing's signature is no longer valid. Mandates are read again only after a change."""
+        today = self._store.clock.today(time_zone)
+        key = (mailing.id, today, unit.session.connection().scalar(_LAST_CHANGE_ID))
+        checked_key, has_former_signer = self._signers_check
+        if checked_key != key:
+            has_former_signer = bool(list_former_signers(unit.session, mailing, today))
+            self._signers_check = (key, has_former_signer)
+        return has_former_signer
 
     def claim_next_email(self, sender: str, previous_outcome: SendOutcome | None = None) -> ClaimedEmail | None:
         """Claim the next due e-mail of a sender address, so that no other workstation sends it.
@@ -107,12 +120,15 @@ class SendQueueActions(OutboxBase):
 
             while claimed := _claim(unit, sender, build_hold_parameters(self._store)):
                 message, *others = claimed
-                mailing, _zone, parts_cache = self._load_cached_mailing(unit, message.mailing_id)
+                mailing, time_zone, parts_cache = self._load_cached_mailing(unit, message.mailing_id)
                 if previous_mailing_id is not None and previous_mailing_id != mailing.id:
                     self._notify_if_fully_sent(unit, previous_mailing_id)
                 previous_mailing_id = mailing.id
 
                 stale_reason = self._find_stale_reason(unit, mailing, claimed)
+                # One that is sent again was signed in time.
+                if not (stale_reason or message.replaces_id) and self._has_former_signer(unit, mailing, time_zone):
+                    stale_reason = StaleReason.SIGNATURE
                 if stale_reason is None:
                     content = load_message_content(unit.session, message, others, parts_cache)
                     return ClaimedEmail(number=message.number, kind=mailing.kind, content=content)
@@ -129,7 +145,8 @@ class SendQueueActions(OutboxBase):
         number = claimed[0].number
         sending = {MessageState.SENDING}
 
-        if self._find_stale_reason(unit, mailing, claimed, at=mailing.held_until) is None:
+        is_about_signer = stale_reason is StaleReason.SIGNATURE
+        if not is_about_signer and self._find_stale_reason(unit, mailing, claimed, at=mailing.held_until) is None:
             # Only the date makes it stale, and the clock may be wrong.
             _change_state(unit, number, sending, MessageState.WAITING, attempts_delta=-1, reply=HoldReason.DATE)
         elif stale_reason in PERSONAL_STALE_REASONS:
