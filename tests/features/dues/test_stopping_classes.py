@@ -1,5 +1,6 @@
 """Test what is owed for a class that pupils stop, change or resume during a season."""
 
+import json
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -319,3 +320,34 @@ def test_the_commands_stop_and_merge_classes(run: Run, tmp_path: Path) -> None:
     assert "--both" in run("--db", file, "dues", "merge", "Danse", "Jazz").err
     assert run("--db", file, "dues", "merge", "Danse", "Jazz", "--both", "erase").code == 0
     assert "210,00" in run("--db", file, "dues", "stop", "Jazz", "--all", "--lower", "weeks").out
+
+
+@pytest.mark.parametrize(
+    ("commands", "offered"),
+    [
+        ([("rates", "Adhésion=25")], {"Danse"}),
+        ([("activities", "Danse=270"), ("rates", "Adhésion=25")], {"Danse"}),
+        ([("rates", "Adhésion=25"), ("activities", "Jazz=270")], {"Danse", "Jazz"}),
+        ([("activities", "Jazz=270"), ("activities", "Danse=270"), ("rates", "Adhésion=25")], {"Danse", "Jazz"}),
+    ],
+)
+@pytest.mark.release
+def test_the_commands_offer_a_stopped_class_in_a_new_season_only_if_it_is_named(
+    run: Run, tmp_path: Path, commands: list[tuple[str, str]], offered: set[str]
+) -> None:
+    file = tmp_path / "club.secretariat"
+    members = tmp_path / "members.csv"
+    members.write_text("Nom;Prénom;Activités\nRoy;Emma;Jazz\n", encoding="utf-8")
+    run("new", file, "--name", "Club", "--year-starts", "9", "--rate", "Adhésion=20")
+    run("--db", file, "dues", "activities", "Jazz=260", "Danse=260")
+    run("--db", file, "--yes", "members", "import", members, "--kind", "enrolments", "--map", "3=activities")
+    run("--db", file, "dues", "enrol", "0001")
+    assert run("--db", file, "dues", "stop", "Jazz", "--all", "--lower", "weeks").code == 0
+
+    results = [run("--db", file, "dues", *command, "--year", "2027") for command in commands]
+
+    assert [result.code for result in results] == [0] * len(commands)
+    assert ("Jazz" in results[0].err) is ("Jazz=270" not in commands[0])
+    listed = json.loads(run("--db", file, "dues", "activities", "--year", "2027", "--json").out)
+    assert {activity["name"] for activity in listed} == offered
+    assert "Jazz" in run("--db", file, "dues", "activities").out

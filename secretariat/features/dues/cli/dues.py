@@ -26,6 +26,7 @@ from secretariat.features.dues.cli.dues_pay import add_pay_command
 from secretariat.features.dues.cli.enrolment_sheets import add_sheet_command
 from secretariat.features.dues.cli.enrolments import add_enrolment_commands
 from secretariat.features.dues.cli.never_reduced import add_never_reduced_options, format_price_name, read_never_reduced
+from secretariat.features.dues.cli.stopped_classes import leaving_out_stopped
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, StartSeason
 from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rules.due_schedules import ScheduledInstalment
@@ -254,7 +255,7 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
 
 
 def _start_season(app: Application, command: StartSeason, ended_members: Sequence[str]) -> None:
-    """Save a season's prices and, if that opens it, say whose discounts it keeps.
+    """Save a season's prices and, if that opens it, say whose discounts it keeps and which classes it leaves out.
 
     Raises ``UserError`` if one of ``ended_members``, as the user typed them, has no discount to keep.
     """
@@ -265,7 +266,8 @@ def _start_season(app: Application, command: StartSeason, ended_members: Sequenc
             raise UserError(N_("“{text}” has no discount to keep, or the season is already open."), text=text)
         kept[party_id] = False
 
-    app.dues.start_season(replace(command, kept_discounts=kept))
+    with leaving_out_stopped(season, season.activities) as offered:
+        app.dues.start_season(replace(command, kept_discounts=kept, activities=offered if season.stop_days else None))
     for entry in season.discounts:
         message = N_("The discount of {name} ends: {discount}.")
         if kept[entry.party_id]:

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.models import ActivityPrice, Campaign
 from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.classes import load_stop_days
 from secretariat.features.dues.queries.rates import find_year_scale, get_late_joining, load_activities, load_rates
@@ -64,10 +64,14 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
 
 
 def _load_former_stop_days(session: Session, today: date, year: int) -> dict[int, date]:
-    """Load the stop days of the season before ``year``, except for the classes that have pupils again since."""
+    """Load the stop days of the season before ``year``, except for the classes that have a price or pupils since."""
     days = load_stop_days(session, today, year - 1)
-    pupils = load_season_pupils(session, today, year) if days else {}
-    return {id_: day for id_, day in days.items() if not pupils.get(id_, NO_PUPILS).enrolled_ids}
+    if not days:
+        return {}
+
+    pupils = load_season_pupils(session, today, year)
+    priced_ids = set(session.scalars(select(ActivityPrice.activity_id).filter_by(year=year)))
+    return {id_: days[id_] for id_ in days.keys() - priced_ids if not pupils.get(id_, NO_PUPILS).enrolled_ids}
 
 
 def _load_renewable_discounts(session: Session, year: int) -> tuple[RenewableDiscount, ...]:
