@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
@@ -16,7 +17,9 @@ from secretariat.features.events.rows.events import EventRow
 from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.text.template_engine import MergeLines, compile_template
+from secretariat.features.mail.text.merge_fields import build_association_values
+from secretariat.features.mail.text.template_engine import MergeLines, compile_template, render_subject
+from secretariat.features.mail.text.template_types import find_names_in_tags
 from secretariat.features.members.rules.members import Purpose
 from secretariat.features.newsletter.rows import TenderRow
 from secretariat.features.newsletter.text import UNSUBSCRIBE_SUBJECTS
@@ -39,6 +42,16 @@ class NewsletterLetters(LetterCorrespondence):
     events: tuple[EventRow, ...]
     tenders: Mapping[int, list[TenderRow]]
     default_body: str
+
+    @property
+    def mailing_title(self) -> str:
+        """Return the subject as it is sent, unless it depends on the reader."""
+        fallback = super().mailing_title
+        values = build_association_values(self.stationery.association, self.stationery.on)
+        if values.keys() >= set(find_names_in_tags(self.subject)):
+            with suppress(UserError):  # The composer reports a faulty subject.
+                return render_subject(self.subject, values) or fallback
+        return fallback
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         tenders = self.tenders.get(addressee.party_id, ())

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from dataclasses import replace
 from datetime import date, time, timedelta
 from decimal import Decimal
 
@@ -304,3 +305,13 @@ def test_readers_with_different_tenders_are_in_different_batches(app: Applicatio
 
     assert {row.name: row.batch for row in rows} == {WOMAN: 1, MAN: 2, PAPER: None}
     assert [row.name for row in rows if AUDIT in app.outbox.message_content(row.id).text] == [WOMAN]
+
+
+@pytest.mark.usefixtures("reader_ids")
+def test_the_outbox_lists_a_newsletter_under_its_subject(app: Application) -> None:
+    letters = replace(write_newsletter(app), subject="La lettre de juin de {{ association }}")
+    reader = find_reader(letters, MAN)
+
+    mailing_id = queue_mailing(app, letters, {reader.party_id: (reader.channel,)}, enclosures=())
+
+    assert app.outbox.mailing(mailing_id).title == app.outbox.messages(mailing_id)[0].subject

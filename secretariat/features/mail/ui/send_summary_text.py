@@ -46,8 +46,8 @@ def format_sending_duration(emails: int, now: datetime, *, max_emails: int = 0, 
     return _("done on {day}", day=format_weekday((now + total_time).date()))
 
 
-def format_send_label(emails: int, letters: int, *, are_drafts: bool = False, is_common: bool = False) -> str:
-    """Return the send button's label, with counts unless there is only one message or the e-mail ``is_common``."""
+def format_send_label(emails: int, letters: int, *, are_drafts: bool = False, bcc_count: int = 0) -> str:
+    """Return the send button's label, with counts unless there is only one message or some e-mails are in Bcc."""
     if emails + letters == 1:
         if letters:
             return _("Print the letter")
@@ -56,8 +56,8 @@ def format_send_label(emails: int, letters: int, *, are_drafts: bool = False, is
         return _("Send")
 
     sent = ngettext("{count} e-mail", "{count} e-mails", emails)
-    if is_common:
-        sent = _("the e-mail in Bcc")
+    if bcc_count:
+        sent = _("the e-mail in Bcc") if bcc_count == 1 else _("the e-mails in Bcc")
     elif are_drafts:
         sent = ngettext("{count} draft", "{count} drafts", emails)
     printed = ngettext("{count} letter", "{count} letters", letters)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from io import BytesIO
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.newsletter.commands import SaveTender
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.ui import NewsletterPage
@@ -21,6 +23,7 @@ from secretariat.pdf.letter_to_email import render_letter_html
 from secretariat.shell.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.newsletter import event
 from tests.helpers.services.newsletter_sample import MAN, SAFETY, WOMAN, add_newsletter_readers
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -80,6 +83,19 @@ def test_a_tender_is_typed_and_goes_to_its_domain_only(
     composer = write(window, user, page)
     assert [recipient.addressee.name for recipient in composer.recipients.selected()] == [WOMAN]
     assert "Audit du CHU" in composer.message.mail.text.toPlainText()
+
+
+@pytest.mark.release
+def test_the_button_announces_several_emails_in_bcc_if_readers_get_different_texts(
+    window: MainWindow, user: SimulatedUser, page: NewsletterPage
+) -> None:
+    app = window.context.opened
+    event(app, "Les mots de passe", app.today + timedelta(days=10))
+    app.service(NewsletterService).save_tender(SaveTender(title="Audit du CHU", domains=(SAFETY,)))
+
+    composer = write(window, user, page)
+
+    assert composer.foot.send.text().startswith("Préparer les e-mails en Cci")
 
 
 def test_an_empty_newsletter_does_not_preview_the_previous_message(

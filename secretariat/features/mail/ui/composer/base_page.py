@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
+from math import ceil
 from pathlib import Path
 from typing import NamedTuple
 
@@ -24,7 +25,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.association.rows import SignerQuestion
 from secretariat.features.mail.accounts import MailAccount
-from secretariat.features.mail.common_message import can_use_bcc
+from secretariat.features.mail.common_message import MAX_BCC_ADDRESSES, can_use_bcc
 from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
 from secretariat.features.mail.email_weight import EmailWeight
 from secretariat.features.mail.family_letters import group_addressees
@@ -256,6 +257,21 @@ class BaseComposerPage(Page):
         personal_ids = self.validation.personal_ids if self.validation is not None else ()
         return [addressee for addressee in self.recipients.list_emailed() if addressee.party_id in personal_ids]
 
+    def _count_bcc_emails(self) -> int:
+        """Count the e-mails in Bcc: one for each version of the text, or more if it has too many readers."""
+        if not self.uses_bcc:
+            return 0
+
+        versions = self.validation.versions if self.validation is not None else {}
+        personal_ids = {addressee.party_id for addressee in self.list_personal_addressees()}
+        readers = {
+            (versions.get(addressee.party_id, ""), addressee.email.casefold())
+            for addressee in self.recipients.list_emailed()
+            if addressee.party_id not in personal_ids
+        }
+        counts = Counter(version for version, _address in readers)
+        return sum(ceil(count / MAX_BCC_ADDRESSES) for count in counts.values())
+
     def count_messages(self) -> tuple[int, int]:
         """Return the numbers of (e-mails, envelopes) to send."""
         emails, envelopes = self.group_deliveries()
@@ -295,13 +311,13 @@ class BaseComposerPage(Page):
         else:
             self.message.show_obstacle(self._find_obstacle() if self.recipients.selected() else "")
 
-        is_common = self.uses_bcc and len(self.list_personal_addressees()) < len(self.recipients.list_emailed())
-        send_label = format_send_label(emails, letters, are_drafts=self.senders.prefers_drafts, is_common=is_common)
+        bcc_count = self._count_bcc_emails()
+        send_label = format_send_label(emails, letters, are_drafts=self.senders.prefers_drafts, bcc_count=bcc_count)
         duration_text = self.senders.format_sending_time(
             emails, self.context.to_local_time(self.context.opened.clock.now())
         )
         parts = build_send_summary(
-            emails, letters, duration_text=duration_text, pages=self.page_counter.pages, is_common=is_common
+            emails, letters, duration_text=duration_text, pages=self.page_counter.pages, is_common=bcc_count > 0
         )
         hint = self._find_obstacle()
         if not hint and self.validation is None:
