@@ -15,6 +15,7 @@ from secretariat.features.meetings.minutes.documents.certified_extract import (
     build_certified_extract,
     list_optional_paragraphs,
 )
+from secretariat.features.meetings.rules.states import MinutesKind
 from secretariat.features.meetings.voting.commands import RecordElection, StatedCandidate
 from secretariat.features.members.commands import EditMember
 from tests.helpers.assemblies.papers import read_pdf
@@ -180,7 +181,12 @@ def test_an_extract_quotes_the_whole_text_of_earlier_minutes_that_marked_no_vote
     earlier = replace(quoted, document=replace(quoted.document, body="Quinze présents votent le budget."))
 
     extract = build_certified_extract(
-        earlier, [replace(quoted.votes[0], text="")], source_note="", signing_line="", signatories=()
+        earlier,
+        [replace(quoted.votes[0], text="")],
+        kind=MinutesKind.MINUTES,
+        source_note="",
+        signing_line="",
+        signatories=(),
     )
 
     assert "Quinze présents votent le budget." in extract.body

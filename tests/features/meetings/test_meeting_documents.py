@@ -57,7 +57,7 @@ def test_the_extract_has_the_chosen_resolutions_and_no_other(app: Application, c
     app.minute_book.print_extract(meeting, (2, 4), file, name="Inès Carlier", quality="La secrétaire")
     text = flat(" ".join(texts(file.getvalue())))
     for phrase in (
-        "Extrait du procès-verbal de la réunion du conseil d’administration",
+        "Extrait du compte rendu de la réunion du conseil d’administration",
         "Deuxième résolution",
         "Texte entier de la résolution 2.",
         "adoptée par 15 voix pour et une contre",

@@ -42,6 +42,7 @@ from secretariat.features.members.rules.members import Channel
 from tests.helpers.assemblies.papers import read_pdf
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.pdf.body_text import extract_body_text
 from tests.helpers.services.holding import (
     change_header,
     go_to_meeting_day,
@@ -580,3 +581,41 @@ def test_elections_of_the_board_and_the_bureau_stand_under_the_item_that_announc
         election = RecordElection(meeting_id=assembly.id, committee_id=kind, candidates=(candidate,))
         key = build_election_key(app.voting.record_election(election))
         assert ("hors ordre du jour" not in app.minutes.page(assembly.id).blocks[key].text) is is_announced
+
+
+@pytest.mark.parametrize(("days_ago", "closes"), [(3, time(23, 30)), (0, None)])
+def test_the_end_typed_for_a_meeting_closes_its_minutes_if_it_has_passed(
+    app: Application, days_ago: int, closes: time | None
+) -> None:
+    create_club(app)
+    held_on = app.today - timedelta(days=days_ago)
+
+    meeting_id = app.meetings.add_held_meeting(
+        SaveMeeting(kind=MeetingKind.BOARD, held_on=held_on, starts=time(20), ends=time(23, 30))
+    )
+
+    assert app.minutes.page(meeting_id).header.closes == closes
+
+
+def test_the_end_added_to_a_past_meeting_closes_its_minutes(app: Application) -> None:
+    create_club(app)
+    command = SaveMeeting(kind=MeetingKind.BOARD, held_on=app.today - timedelta(days=3), starts=time(20))
+    meeting_id = app.meetings.add_held_meeting(command)
+
+    version = app.meetings.detail(meeting_id).version
+    app.meetings.save_meeting(replace(command, meeting_id=meeting_id, version=version, ends=time(22)))
+
+    assert "22 h" in flat(app.minutes.page(meeting_id).closing)
+
+
+def test_the_extract_of_notes_calls_them_notes_and_has_its_title_once(app: Application) -> None:
+    create_club(app)
+    meeting_id = app.meetings.add_held_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=app.today))
+    app.minutes.save_text(meeting_id, None, "## Banque\n\nDécision : ouvrir un livret.")
+    file = io.BytesIO()
+
+    app.minute_book.print_extract(meeting_id, (), file, decisions=app.minute_book.extract_choices(meeting_id).decisions)
+
+    text = flat(extract_body_text(file.getvalue()))
+    assert text.count("Extrait du compte rendu de la réunion") == 1
+    assert "procès-verbal" not in text

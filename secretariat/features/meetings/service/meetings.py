@@ -5,7 +5,8 @@ Votes, proxies and the minute book are imported inside methods, so that listing 
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, datetime, time
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
@@ -38,6 +39,7 @@ from secretariat.features.meetings.queries.meetings import (
     load_agenda_records,
     load_committee_name,
     load_document_records,
+    load_minutes_record,
     load_minutes_row,
 )
 from secretariat.features.meetings.queries.quorum import load_expected_quorum, load_meeting_quorum
@@ -233,6 +235,7 @@ class MeetingsService(
             unit.label(N_("{title} added"), title=title)
             meeting = add_meeting(unit, command, title=title, committee_id=committee_id)
             create_minutes_headings(unit, meeting)
+            _copy_closing_hour(unit, meeting, None)
             return meeting.id
 
     def _change_meeting(
@@ -243,6 +246,7 @@ class MeetingsService(
         check_meeting_editable(meeting)
         today = self._today(unit)
         former_on = meeting.held_on
+        former_end = meeting.ends
         changes_roll = (command.roll_on, command.kind) != (meeting.roll_on, meeting.kind)
 
         with changing_date(unit, meeting, today):
@@ -257,6 +261,7 @@ class MeetingsService(
             if unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()):
                 withdraw_convocations(unit, meeting, QUEUED_STATES)
 
+        _copy_closing_hour(unit, meeting, former_end)
         if changes_roll and meeting.held_on == former_on:  # A new date has already updated the roll.
             offer_roll_update(unit, meeting, today)
 
@@ -365,3 +370,16 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, committee_
         convened_by=collapse_spaces(command.convened_by) or convener,
         skipped=("with_typical_agenda", "meeting_id"),
     )
+
+
+def _copy_closing_hour(unit: WriteUnit, meeting: Meeting, former_end: time | None) -> None:
+    """Give the minutes an end that was typed once it had passed, unless they have their own. Before, it is a plan."""
+    if meeting.ends == former_end:
+        return
+    minutes = load_minutes_record(unit.session, meeting.id)
+    if minutes is None or minutes.closes not in (None, former_end):
+        return
+
+    zone = ZoneInfo(association_queries.load_time_zone(unit.session))
+    if meeting.ends is None or datetime.combine(meeting.held_on, meeting.ends, zone) <= unit.now:
+        minutes.closes = meeting.ends

@@ -123,6 +123,10 @@ class ExtractDialog(ModalDialog):
         )
         self.submit_button = self.add_form_buttons(_("Show the extract"), icon="file", on=self.submit, is_default=True)
 
+        # Who was elected is public. Any other choice is hers, since the extract leaves the association.
+        if proposed_box := self._all_boxes[0] if len(self._all_boxes) == 1 else self._elections_box:
+            proposed_box.setChecked(True)
+
         form.submitted.connect(self.submit)
         for box in (*self._all_boxes, *self.paragraph_boxes.values()):
             box.toggled.connect(lambda _is_on: self._update_count())

@@ -3,6 +3,9 @@
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
 
+from dataclasses import replace
+
+import pytest
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -68,3 +71,18 @@ def test_printing_ballots_without_an_election_shows_a_notice(
         "Aucune élection n’est préparée. Dans l’ordre du jour, cliquez sur « … » à droite du point, "
         "puis sur « Élection et candidats »."
     ]
+
+
+@pytest.mark.parametrize("is_election", [False, True])
+def test_the_extract_starts_with_its_only_resolution_or_with_the_elections(
+    app: Application, meeting: int, qtbot: QtBot, is_election: bool
+) -> None:
+    minutes = app.minute_book.extract_choices(meeting)
+    first, second, *_others = minutes.votes
+    votes = (first, replace(second, number=None)) if is_election else (first,)
+
+    extract = ExtractDialog(None, app.meetings.detail(meeting), replace(minutes, votes=votes, decisions=()), ())
+    qtbot.addWidget(extract)
+
+    assert extract.submit_button.isEnabled()
+    assert extract.selected_numbers() == (() if is_election else (first.number,))

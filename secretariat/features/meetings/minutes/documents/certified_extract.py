@@ -6,7 +6,6 @@ from collections.abc import Collection, Iterable, Sequence
 from itertools import groupby, takewhile
 from typing import NamedTuple
 
-from secretariat.core.french_wording import drop_repeated_association
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.core.rich_text import MarkdownLine, escape_markdown_inline, join_run_texts, parse_markdown
@@ -19,6 +18,7 @@ from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.agenda_titles import guess_subject
 from secretariat.features.meetings.rules.minutes_text import parse_heading, split_paragraphs
+from secretariat.features.meetings.rules.states import MinutesKind
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
 WHOLE_TEXT_NOTICE = N_(
@@ -106,6 +106,7 @@ def build_certified_extract(
     minutes: QuotableMinutes,
     votes: Sequence[VotePassage],
     *,
+    kind: MinutesKind,
     decisions: Sequence[str] = (),
     paragraphs: Sequence[ExtractPassage] = (),
     source_note: str,
@@ -117,21 +118,11 @@ def build_certified_extract(
     ``source_note`` names its source.
     """
     source = minutes.document
-    introduction = _(
-        "Extract of the minutes {of_meeting} of {association}, held on {date}.",
-        of_meeting=minutes.of_meeting,
-        association=source.letterhead.name,
-        date=format_long_date(minutes.held_on),
-    )
-    blocks = [escape_markdown_inline(drop_repeated_association(introduction))]
-
     if needs_whole_text(votes):
         # Nothing marks the votes in a free text, and sentences rebuilt from the records would not be a true copy.
-        blocks.append(remove_signing_line(source.body).strip())
+        blocks = [remove_signing_line(source.body).strip()]
     else:
-        if minutes.opening:  # It names the meeting and its date like the introduction, and its place too.
-            blocks = [minutes.opening]
-        blocks.append(minutes.attendance)
+        blocks = [minutes.opening, minutes.attendance]
         if any(not vote.is_election for vote in votes):
             blocks.append(minutes.rules)
         preamble = list_preamble(minutes)
@@ -148,9 +139,12 @@ def build_certified_extract(
     blocks.append(escape_markdown_inline(source_note))
     blocks += ["**{}**".format(_("Certified true extract")), signing_line]
 
+    title = N_("Extract of the minutes {of_meeting}")
+    if kind is MinutesKind.SHORT:
+        title = N_("Extract of the notes {of_meeting}")
     return MinutesContent(
         letterhead=source.letterhead,
-        title=_("Extract of the minutes {of_meeting}", of_meeting=minutes.of_meeting),
+        title=_(title, of_meeting=minutes.of_meeting),
         subtitle=capitalise_first(format_long_date(minutes.held_on)),
         held_on=minutes.held_on,
         facts=source.facts,

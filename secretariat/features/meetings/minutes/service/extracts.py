@@ -22,6 +22,8 @@ from secretariat.features.meetings.minutes.rules.signing_line import format_sign
 from secretariat.features.meetings.minutes.service.printing import NoSuchResolutionError
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
+from secretariat.features.meetings.queries.meetings import load_minutes_kind
+from secretariat.features.meetings.rules.states import MinutesKind
 from secretariat.features.meetings.service_base import MeetingsServiceBase
 from secretariat.pdf.atomic_file_output import Target
 
@@ -96,12 +98,15 @@ class MinutesExtractActions(MeetingsServiceBase):
         signatories = tuple(replace(row, image=None) for row in build_paper_signatories(signers))
 
         city = association_queries.load_association_detail(unit.session).city
+        version = find_current_version(unit.session, meeting)
+        kind = version.kind if version else load_minutes_kind(unit.session, meeting)
         return build_certified_extract(
             minutes,
             votes,
+            kind=kind,
             decisions=quoted_decisions,
             paragraphs=paragraphs,
-            source_note=_format_source_note(find_current_version(unit.session, meeting)),
+            source_note=_format_source_note(version, kind),
             signing_line=format_signing_line(city, today),
             signatories=signatories,
         )
@@ -110,8 +115,10 @@ class MinutesExtractActions(MeetingsServiceBase):
         return load_quoted_text(unit.session, meeting, self._today(unit))
 
 
-def _format_source_note(version: SignedDocumentRow | None) -> str:
+def _format_source_note(version: SignedDocumentRow | None, kind: MinutesKind) -> str:
     """Return the line by which an extract cites its source minutes."""
+    if version is None and kind is MinutesKind.SHORT:
+        return _("This extract comes from notes that are not finished yet.")
     if version is None:
         return _("This extract comes from minutes that are not finished yet.")
     if version.is_correction:
