@@ -139,7 +139,7 @@ class WrongPayment(Mistake):
 
     def _answer(self, question: ActionQuestion) -> bool:
         """Give a member the classes of last season that her renewal copies, and those that she has ordered."""
-        if question.proposed == "Garder le renouvellement":
+        if question.title.startswith("Quelle saison ce paiement"):
             return find_season(self.value) > SEASONS[-1]  # nobody renews for a season that the club never opened
         if question.title != "Activités de l’inscription":
             return follows_family_discount(question)

@@ -315,12 +315,13 @@ class _PaymentEditor:
             question = ActionQuestion(
                 title=_("Which season does this payment pay?"),
                 text=_(
-                    "It renewed this member for {former}, but its new date is in {corrected}.",
+                    "It renewed this member for {former}, but its new date is in {corrected}. "
+                    "Choose {former} if the member paid in advance.",
                     former=former.label,
                     corrected=corrected.label,
                 ),
-                proposed=_("Keep the renewal"),
-                alternative=_("Pay {season} instead", season=corrected.label),
+                proposed=_("Season {season}", season=former.label),
+                alternative=_("Season {season}", season=corrected.label),
                 has_default=False,
             )
         if chooses_alternative(question):
