@@ -21,7 +21,7 @@ def leaving_out_stopped(
     Those whose normalised name is in ``named_keys`` stay.
     """
     left_out = {
-        activity.name: season.stop_days[activity.activity_id]
+        activity.name: season.stop_days[activity.activity_id or 0]
         for activity in activities
         if activity.activity_id in season.stop_days and normalize(activity.name) not in named_keys
     }
