@@ -33,17 +33,21 @@ def make_demo(runner: Runner, members: int = DEFAULT_MEMBERS) -> Path:
 
 
 def make_club(runner: Runner) -> Path:
-    """Return a new demonstration club."""
-    file = runner.new_path()
-    runner.run_module("secretariat", "demo", file, "--no-window", "--club")
+    """Return a new copy of the demonstration club, which is built once."""
+    file = runner.folder / "club.secretariat"
+    if not file.exists():
+        runner.run_module("secretariat", "demo", file, "--no-window", "--club")
     return runner.copy(file)
 
 
 def make_old_file(runner: Runner) -> Path:
-    """Return a new copy of the demonstration with twelve years of history."""
-    file = make_demo(runner)
-    runner.call("history:extend_history", file)
-    return file
+    """Return a new copy of the demonstration with twelve years of history, which is built once."""
+    file = runner.folder / "old.secretariat"
+    if not file.exists():
+        extended = make_demo(runner)
+        runner.call("history:extend_history", extended)
+        extended.rename(file)
+    return runner.copy(file)
 
 
 def make_members_csv(runner: Runner, count: int) -> Path:

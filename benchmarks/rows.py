@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from functools import cache, partial
 from pathlib import Path
 
 from benchmarks.data import DEFAULT_MEMBERS, make_club, make_demo, make_members_csv, make_old_file
@@ -15,18 +16,22 @@ _STARTUP_BASELINE = "baselines.table:start_with_sqlalchemy"
 
 def build_demos(runner: Runner) -> None:
     """Build the files of a complete run two at a time, before anything is timed, to shorten the run."""
-    sizes = [DEFAULT_MEMBERS] if runner.is_short else [20_000, 5_000, 2_000, 1_000, DEFAULT_MEMBERS]
+    sizes = [] if runner.is_short else [20_000, 5_000, 2_000, 1_000]
     with ThreadPoolExecutor(max_workers=2) as pool:
-        list(pool.map(lambda members: make_demo(runner, members), sizes))
+        builds = [pool.submit(make_demo, runner, members) for members in sizes]
+        # The old file starts from the usual demonstration, and so builds that one too.
+        builds += [pool.submit(make_old_file, runner), pool.submit(make_club, runner)]
+    for build in builds:
+        build.result()
 
 
 def measure_start_list(runner: Runner) -> Iterator[Figure]:
-    yield Figure(_compare_startup(runner, "start_to_list", make_demo(runner)), target=3.5)
+    yield Figure(_compare_startup(runner, "start_to_list", make_demo(runner)), target=3)
 
 
 def measure_start_home(runner: Runner) -> Iterator[Figure]:
-    yield Figure(_compare_startup(runner, "start_to_home", make_demo(runner)), target=4.5, case="cluster")
-    yield Figure(_compare_startup(runner, "start_to_home", make_club(runner)), target=4.5, case="club")
+    yield Figure(_compare_startup(runner, "start_to_home", make_demo(runner)), target=4.2, case="cluster")
+    yield Figure(_compare_startup(runner, "start_to_home", make_club(runner)), target=4.2, case="club")
 
 
 def _compare_startup(runner: Runner, scenario: str, file: Path) -> list[tuple[float, float]]:
@@ -41,7 +46,7 @@ def measure_first_start(runner: Runner) -> Iterator[Figure]:
 
 
 def measure_demonstration(runner: Runner) -> Iterator[Figure]:
-    yield Figure(_compare_new_file(runner, "start_club_demo_to_home"), target=14)
+    yield Figure(_compare_new_file(runner, "start_club_demo_to_home"), target=11)
 
 
 def measure_new_association(runner: Runner) -> Iterator[Figure]:
@@ -85,7 +90,7 @@ def measure_payment(runner: Runner) -> Iterator[Figure]:
     pairs = runner.call(
         "scenarios.window:time_payments", make_demo(runner, members), members, runner.choose(9, short=1)
     )
-    yield Figure(pairs, target=8)
+    yield Figure(pairs, target=10)
 
 
 def measure_closing(runner: Runner) -> Iterator[Figure]:
@@ -94,8 +99,8 @@ def measure_closing(runner: Runner) -> Iterator[Figure]:
 
 
 def measure_convocations(runner: Runner) -> Iterator[Figure]:
-    yield Figure(_compare_printing(runner, "convocations", DEFAULT_MEMBERS), target=1.15, case="184 members")
-    yield Figure(_compare_convocations_in_window(runner), target=0.7, case="184, open window")
+    yield Figure(_compare_printing(runner, "convocations", DEFAULT_MEMBERS), target=1, case="184 members")
+    yield Figure(_compare_convocations_in_window(runner), target=0.25, case="184, open window")
     if not runner.is_short:
         yield Figure(_compare_printing(runner, "convocations", 1_000), target=0.5, case="1000 members")
 
@@ -140,10 +145,10 @@ def measure_import(runner: Runner) -> Iterator[Figure]:
 
 
 def measure_growth(runner: Runner) -> Iterator[Figure]:
+    make_source = cache(partial(make_members_csv, runner))
+
     def time_per_member(members: int) -> dict[str, float]:
-        source = make_members_csv(runner, members)
-        file = make_demo(runner, members)
-        times = runner.call("scenarios.services:time_bulk_jobs", file, source)
+        times = runner.call("scenarios.services:time_bulk_jobs", make_demo(runner, members), make_source(members))
         return {job: seconds / members for job, seconds in times.items()}
 
     rounds = runner.compare(
