@@ -5,11 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date, time, timedelta
 from pathlib import Path
+from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
+from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.routes import MembersRoute
 from secretariat.features.association.commands import NameSigner, SetTemplate
@@ -395,6 +397,28 @@ def test_sending_is_disabled_while_the_messages_reload(composer: MailComposerPag
     assert not composer.foot.send.isEnabled()
     user.wait(200)
     assert composer.foot.send.isEnabled()
+
+
+@pytest.mark.parametrize("is_refused", [False, True])
+def test_a_change_during_sending_reloads_the_messages_only_if_the_page_stays(
+    composer: MailComposerPage, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch, is_refused: bool
+) -> None:
+    def change_then_queue(app: Application, *arguments: Any, **options: Any) -> int:
+        app.association.set_colour("#2E7D32")
+        if is_refused:
+            raise UserError("The disk is full.")
+        return queue_mailing(app, *arguments, **options)
+
+    reloads = []
+    monkeypatch.setattr(composer.query, "reload", lambda *_arguments: reloads.append(composer.sending.is_running))
+    monkeypatch.setattr(composer_sending, "queue_mailing", change_then_queue)
+    composer.context.opened.mail_accounts.choose_sender("drafts")
+    composer.show_senders()
+    composer.send()
+    user.wait()
+
+    assert composer.isVisible() is is_refused
+    assert reloads == ([False] if is_refused else [])
 
 
 def test_a_ticked_recipient_missing_from_the_correspondence_blocks_sending(

@@ -11,7 +11,7 @@ from math import ceil
 from pathlib import Path
 from typing import NamedTuple
 
-from PySide6.QtCore import QObject, Qt
+from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
@@ -416,6 +416,8 @@ def _read_then_delete(path: Path) -> bytes:
 class ComposerSendActions(QObject):
     """Run one send action at a time, asking first for the account's password if it is missing."""
 
+    ended = Signal()
+
     def __init__(self, page: BaseComposerPage) -> None:
         super().__init__(page)
         self._page = page
@@ -559,6 +561,7 @@ class ComposerSendActions(QObject):
 
     def _on_job_ended(self) -> None:
         self._job = None
+        self.ended.emit()
 
     def _on_queued(self, title: str, emails: int, letters: int, queued: _QueuedMailing, *, has_drafts: bool) -> None:
         """Leave the page for the drafts or the letters, and show a countdown notice that can withdraw the mailing."""

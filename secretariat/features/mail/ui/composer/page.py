@@ -96,6 +96,8 @@ class MailComposerPage(BaseComposerPage):
         self.setLayout(column(self.header, (self.middle, 1), self.below, spacing=0))
 
         self.query = LiveQuery(self, context)
+        # Sending outdates the list of recipients, but then leaves the page: reading it again would delay the printing.
+        self.query.is_shown = lambda: self.isVisible() and not self.sending.is_running
         self.editing = ComposerEditMode(self, parent=self)
         self.files: dict[str, str] = {}  # paths of the attached files, by name
         self._has_chosen_copies = False
@@ -114,6 +116,7 @@ class MailComposerPage(BaseComposerPage):
         self.options.parent_copies.clicked.connect(self._on_parent_copies_clicked)
         self.options.bcc.clicked.connect(self._on_bcc_clicked)
         self.options.proof_requested.connect(self.sending.preview_proof)
+        self.sending.ended.connect(self._reload_if_still_shown)
 
         self.list.added.connect(self._add_recipient)
         self.list.group_added.connect(self._add_group)
@@ -239,6 +242,10 @@ class MailComposerPage(BaseComposerPage):
             self._on_loaded,
             on_refused=self._on_load_failed,
         )
+
+    def _reload_if_still_shown(self) -> None:
+        if self.isVisible():
+            self.query.reload_if_stale()
 
     def _on_load_failed(self, error: UserError) -> None:
         self.context.notify(str(error), kind="refused")
