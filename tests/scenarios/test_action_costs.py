@@ -14,6 +14,7 @@ from secretariat.features.association.export_service import FullExportService
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import EditMember
@@ -77,6 +78,18 @@ def test_ten_frequent_actions_cost_the_same_among_20_and_200_members(app: Applic
     assert len(app.overview.rows()) == len(NAMES) + 3
     assert large == small
     assert all(0 < count < 250 for count in large.values()), large
+
+
+def test_transactions_are_ticked_without_reading_for_each(app: Application) -> None:
+    app.dues.mark_paid(enrol_members(app, NAMES[:8]), PaymentMethod.CASH, app.today)
+    ids = [row.id for row in app.ledger.transactions(TransactionFilter())]
+
+    def count_readings(ticked_ids: Sequence[int]) -> int:
+        statements = count_statements(app, partial(app.ledger.set_cleared, ticked_ids, True))
+        return sum(count for text, count in statements.items() if text.startswith("SELECT"))
+
+    assert count_readings(ids[:2]) == count_readings(ids[2:])
+    assert [row.is_cleared for row in app.ledger.transactions(TransactionFilter())] == [True] * 8
 
 
 def test_invoices_are_issued_and_exported_without_reading_for_each(app: Application, tmp_path: Path) -> None:

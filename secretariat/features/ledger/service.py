@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -15,6 +16,7 @@ from secretariat.core.i18n import N_, _, document_language, for_document, for_sc
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import check_amount
 from secretariat.db.attachments import load_attachment_content
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import BaseService, query_method
@@ -231,18 +233,19 @@ class LedgerService(BaseService):
         with self._store.write(N_("Ticked on the statement") if is_cleared else N_("Tick removed")) as unit:
             at_bank = set(unit.session.scalars(select(Account.id).where(Account.kind.in_(STATEMENT_ACCOUNT_KINDS))))
             imported_ids = load_imported_account_ids(unit.session)
-            for transaction_id in transaction_ids:
-                transaction = unit.get(Transaction, transaction_id)
+            transactions = _load_transactions(unit, transaction_ids)
+            slips = _load_transactions(unit, {row.slip_id for row in transactions.values() if row.slip_id})
+            transfers = _load_transfers(unit, {*transactions, *slips})
+            for transaction in transactions.values():
                 side_ids = at_bank if account_id is None else {account_id}
                 if transaction.slip_id is not None:
-                    transaction = unit.get(Transaction, transaction.slip_id)
+                    transaction = slips[transaction.slip_id]
                     side_ids = at_bank
 
-                transfers: Sequence[Split] = ()
+                other_sides = []
                 if transaction.account_id not in side_ids:
-                    query = select(Split).where(Split.transaction_id == transaction.id, Split.account_id.in_(side_ids))
-                    transfers = unit.session.scalars(query).all()
-                for side in transfers or (transaction,):
+                    other_sides = [split for split in transfers[transaction.id] if split.account_id in side_ids]
+                for side in other_sides or (transaction,):
                     if side.account_id in imported_ids:
                         raise UserError(N_("The statements of this account are imported. Match their lines in “Bank”."))
                     side.is_cleared = is_cleared
@@ -477,3 +480,20 @@ def _lock_own_receivable(unit: WriteUnit, receivable_id: int, version: int | Non
                 number=invoice.number,
             )
     return receivable
+
+
+def _load_transactions(unit: WriteUnit, ids: Collection[int]) -> dict[int, Transaction]:
+    """Load transactions by id. Raises ``NotFoundError`` if one no longer exists."""
+    found: dict[int, Transaction] = {}
+    for condition in iter_id_filters(Transaction.id, ids):
+        found |= {row.id: row for row in unit.session.scalars(select(Transaction).where(condition))}
+    return {id_: found.get(id_) or unit.get(Transaction, id_) for id_ in ids}
+
+
+def _load_transfers(unit: WriteUnit, transaction_ids: Collection[int]) -> defaultdict[int, list[Split]]:
+    """Load by transaction id the splits that move money to another account."""
+    transfers = defaultdict(list)
+    for condition in iter_id_filters(Split.transaction_id, transaction_ids):
+        for split in unit.session.scalars(select(Split).where(condition, Split.account_id.is_not(None))):
+            transfers[split.transaction_id].append(split)
+    return transfers
