@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from functools import partial
-from itertools import cycle
+from itertools import cycle, islice
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
@@ -381,31 +381,29 @@ class _ClubBuilder:
 
     def _add_households(self) -> None:
         """Add the families. Each shares the address of its first adult, who is the guardian of its children."""
-        for family in _FAMILIES:
-            head, *others = [
-                self._build_member(
-                    _FAMILY, _Person(relative.civility, relative.first_name, family.last_name), relative.age
-                )
-                for relative in family.relatives
-            ]
-            housemates = [
-                replace(
-                    other,
-                    email="",
-                    street=head.street,
-                    postcode=head.postcode,
-                    city=head.city,
-                    joined_on=head.joined_on,
-                )
-                for other in others
-            ]
-            party_ids = self._save_members([head, *housemates])
+        families = [self._build_family(family) for family in _FAMILIES]
+        party_ids = iter(self._save_members([member for family in families for member in family]))
+        households = [list(islice(party_ids, len(family))) for family in families]
+        self.app.members.accept_families(households)
 
-            self.app.members.group_into_household(party_ids)
-            for party_id, relative in zip(party_ids, family.relatives, strict=True):
+        for family, household in zip(_FAMILIES, households, strict=True):
+            for party_id, relative in zip(household, family.relatives, strict=True):
                 if relative.age < _ADULT_AGE:
-                    self.app.members.set_guardian(party_id, party_ids[0])
+                    self.app.members.set_guardian(party_id, household[0])
                     self.child_ids.append(party_id)
+
+    def _build_family(self, family: _Family) -> list[NewMemberData]:
+        head, *others = [
+            self._build_member(_FAMILY, _Person(relative.civility, relative.first_name, family.last_name), relative.age)
+            for relative in family.relatives
+        ]
+        housemates = [
+            replace(
+                other, email="", street=head.street, postcode=head.postcode, city=head.city, joined_on=head.joined_on
+            )
+            for other in others
+        ]
+        return [head, *housemates]
 
     def _add_lone_child(self) -> None:
         child = replace(self._build_member(_YOUTH, _LONE_CHILD, _LONE_CHILD_AGE), email="")
@@ -660,14 +658,15 @@ class _ClubBuilder:
         self._add_election(self.app.meetings.save_meeting(replace(assembly, held_on=coming_on)))
 
     def _set_statutes(self) -> None:
-        app = self.app
-        for rule in iter_customary_statutes(SINCE_ALWAYS):
-            if rule.name == "minutes_approved":  # rare in a club
-                continue
-            if rule.meeting_kind is MeetingKind.ORDINARY and "remote" not in rule.name:
-                app.association.set_statute(rule)
-        quorum = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/4")
-        app.association.set_statute(replace(quorum, article="art. 9"))
+        rules = [
+            rule
+            for rule in iter_customary_statutes(SINCE_ALWAYS)
+            if rule.meeting_kind is MeetingKind.ORDINARY
+            and "remote" not in rule.name
+            and rule.name != "minutes_approved"  # rare in a club
+        ]
+        quorum = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/4", article="art. 9")
+        self.app.association.set_statute(quorum, *rules)
 
     def _hold_assembly(self, meeting_id: int, held_on: date) -> None:
         """Convene and record a past assembly, then finish its minutes."""
