@@ -28,6 +28,8 @@ _WAL_CHECKPOINT_PAGES = 4_096
 # Large imports need their indexes in memory, while reads scan the file only once.
 _WRITE_CACHE_KIB = 32_768
 _READ_CACHE_KIB = 4_096
+# Home alone runs more different statements than the 128 that the driver keeps by default.
+_PREPARED_STATEMENTS = 512
 
 
 URL_PATTERN = re.compile(r"[a-z]{2,}(\+\w+)?:[/\\]")  # Windows turns slashes into backslashes
@@ -51,10 +53,14 @@ def get_database_name(target: str) -> str:
 def create_sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
     """Create a SQLite engine that begins transactions explicitly (``BEGIN IMMEDIATE`` for writes)."""
     resolved = file.resolve()
+    mode = "ro" if read_only else "rw"
     engine = create_engine(
         "sqlite://",
-        creator=lambda: connect_to_file(resolved, mode="ro" if read_only else "rw", check_same_thread=False),
+        creator=lambda: connect_to_file(
+            resolved, mode=mode, check_same_thread=False, cached_statements=_PREPARED_STATEMENTS
+        ),
         pool_size=5,
+        pool_use_lifo=True,  # the last connection used has the statements prepared and the pages in memory
         query_cache_size=2_000,  # the program has more statements than the default of 500
         poolclass=QueuePool,
         hide_parameters=True,  # keep personal data out of logged errors

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection
 from datetime import date
 from decimal import Decimal
+from itertools import zip_longest
 from typing import Any
 
 import msgspec
@@ -11,7 +12,8 @@ from sqlalchemy import ColumnElement, CompoundSelect, select, union
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.core.structs import Struct
-from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
+from secretariat.db.id_chunks import MAX_IDS_IN_QUERY, chunk_ids
+from secretariat.db.statement_cache import Query, bind_ids, cache_statement
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.models import Campaign, Due, Enrolment, OrderItem
 from secretariat.features.dues.queries.household_dues import is_due_of
@@ -58,11 +60,21 @@ def load_advance_holder_ids(
     session: Session, receivable_ids: Collection[int], transaction_ids: Collection[int]
 ) -> set[int]:
     """Load the parties whom these rows concern, and who ever had an advance or a payment that was changed later."""
-    paying_ids = select_splits(original_payment_id()).where(_is_among(Split.receivable_id, receivable_ids))
-    is_changed = Transaction.id.in_(paying_ids.correlate(None)) | _is_among(Transaction.id, transaction_ids)
+    party_ids = set[int]()
+    for receivables, transactions in zip_longest(chunk_ids(receivable_ids), chunk_ids(transaction_ids), fillvalue=()):
+        parameters = {"receivable_ids": receivables, "transaction_ids": transactions}
+        party_ids.update(filter(None, session.scalars(_select_advance_holders(), parameters)))
+    return party_ids
+
+
+@cache_statement
+def _select_advance_holders() -> Query:
+    receivable_ids = bind_ids("receivable_ids")
+    paying_ids = select_splits(original_payment_id()).where(Split.receivable_id.in_(receivable_ids))
+    is_changed = Transaction.id.in_(paying_ids.correlate(None)) | Transaction.id.in_(bind_ids("transaction_ids"))
     concerned_ids: CompoundSelect[int | None] = union(
-        select(Receivable.party_id).where(_is_among(Receivable.id, receivable_ids)),
-        select(Enrolment.party_id).where(_is_among(Enrolment.due_id, receivable_ids)),
+        select(Receivable.party_id).where(Receivable.id.in_(receivable_ids)),
+        select(Enrolment.party_id).where(Enrolment.due_id.in_(receivable_ids)),
         select(Transaction.party_id).where(is_changed).correlate(None),
     )
 
@@ -70,10 +82,7 @@ def load_advance_holder_ids(
         select(Receivable.payment_id).where(_is_set(Receivable.payment_id)),
         select(Transaction.payment_id).where(_is_set(Transaction.payment_id)).correlate(None),
     )
-    query = select(Transaction.party_id).where(
-        Transaction.party_id.in_(concerned_ids), Transaction.id.in_(followed_ids)
-    )
-    return set(filter(None, session.scalars(query)))
+    return select(Transaction.party_id).where(Transaction.party_id.in_(concerned_ids), Transaction.id.in_(followed_ids))
 
 
 def load_debtor_ids(session: Session, receivable_ids: Collection[int]) -> set[int]:

@@ -4,10 +4,10 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import ColumnElement, Date, bindparam, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.db.statement_cache import alias
+from secretariat.db.statement_cache import Query, alias, cache_statement
 from secretariat.features.dues.models import ActivityChange, Campaign, Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.rules.class_changes import ClassChange
 from secretariat.features.dues.rules.pricing import Enrollee
@@ -61,12 +61,12 @@ def joins_later_season(day: date) -> ColumnElement[bool]:
     )
 
 
-def load_withdrawn_ids(session: Session, *conditions: ColumnElement[bool], on: date | None = None) -> set[int]:
-    """Load the ids of the enrolments of those who left without paying anything, and whose whole due was given up.
+def select_withdrawn_ids(*conditions: ColumnElement[bool], on: ColumnElement[date] | None = None) -> Query:
+    """Select the ids of the enrolments of those who left without paying anything, and whose whole due was given up.
 
     They count as they stood on a day, or else at the end of their season. ``conditions`` filter the enrolments.
     """
-    day = on or Due.ends_on
+    day = Due.ends_on if on is None else on
     is_written_off = exists().where(ReceivableAdjustment.receivable_id == Due.id, ReceivableAdjustment.is_for_departure)
     changes = select(func.sum(ReceivableAdjustment.amount)).where(
         ReceivableAdjustment.receivable_id == Due.id,
@@ -82,7 +82,7 @@ def load_withdrawn_ids(session: Session, *conditions: ColumnElement[bool], on: d
     chosen_ids = select(Enrolment.id).where(*conditions).correlate(None)
     query = select(Enrolment.id).join(Due, Due.id == Enrolment.due_id).where(Enrolment.id.in_(chosen_ids))
     is_given_up = is_written_off & (Due.amount == -changes.scalar_subquery())
-    return set(session.scalars(query.where(is_given_up, ~is_member.correlate(Enrolment, Due))))
+    return query.where(is_given_up, ~is_member.correlate(Enrolment, Due))
 
 
 def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -> list[Enrollee]:
@@ -90,33 +90,8 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
 
     ``conditions`` filter each party and its latest membership. Ages and sizes are those of the date ``on``.
     """
-    # Unlike ``select_current_memberships``, this does not read every membership to load one payer.
-    later = alias(Membership, "later")
-    is_latest = ~exists().where(later.party_id == Membership.party_id, later.id > Membership.id)
-    query = (
-        select(
-            Party.id,
-            Membership.id,
-            Membership.category_id,
-            Membership.number,
-            Party.name,
-            HouseholdMember.household_id,
-            Party.born_on,
-            Party.is_archived | Membership.state.not_in(CURRENT_STATES),
-            Membership.joined_on,
-            Membership.left_on,
-            select_size_on(SizeMeasure.HEADCOUNT, on),
-            select_size_on(SizeMeasure.TURNOVER, on),
-        )
-        .select_from(Membership)
-        .join(Party, Party.id == Membership.party_id)
-        .outerjoin(HouseholdMember, HouseholdMember.party_id == Party.id)
-        .where(is_latest, Party.id.not_in(select_absorbed_ids()), *conditions)
-        .order_by(Party.sort_key, Membership.id)
-    )
-
     members = []
-    for row in session.execute(query):
+    for row in session.execute(_select_members().where(*conditions), {"on": on}):
         party_id, membership_id, category_id, number, name, household_id, born_on, has_left, joined_on = row[:9]
         left_on, headcount, turnover = row[9:]
         member = Enrollee(
@@ -138,6 +113,35 @@ def load_members(session: Session, on: date, *conditions: ColumnElement[bool]) -
     return members
 
 
+@cache_statement
+def _select_members() -> Query:
+    on = bindparam("on", type_=Date)
+    # Unlike ``select_current_memberships``, this does not read every membership to load one payer.
+    later = alias(Membership, "later")
+    is_latest = ~exists().where(later.party_id == Membership.party_id, later.id > Membership.id)
+    return (
+        select(
+            Party.id,
+            Membership.id,
+            Membership.category_id,
+            Membership.number,
+            Party.name,
+            HouseholdMember.household_id,
+            Party.born_on,
+            Party.is_archived | Membership.state.not_in(CURRENT_STATES),
+            Membership.joined_on,
+            Membership.left_on,
+            select_size_on(SizeMeasure.HEADCOUNT, on),
+            select_size_on(SizeMeasure.TURNOVER, on),
+        )
+        .select_from(Membership)
+        .join(Party, Party.id == Membership.party_id)
+        .outerjoin(HouseholdMember, HouseholdMember.party_id == Party.id)
+        .where(is_latest, Party.id.not_in(select_absorbed_ids()))
+        .order_by(Party.sort_key, Membership.id)
+    )
+
+
 def load_enrollees(session: Session, on: date, *conditions: ColumnElement[bool]) -> dict[Enrolment, Enrollee]:
     """Load the enrolments that match conditions, each with its member as she is enrolled, oldest first."""
     enrolments = session.scalars(select(Enrolment).where(*conditions).order_by(Enrolment.id)).all()
@@ -157,7 +161,7 @@ def load_enrollees(session: Session, on: date, *conditions: ColumnElement[bool])
         changes[row.enrolment_id] = (*changes.get(row.enrolment_id, ()), row.change)
 
     has_leavers = any(member.left_on for member in members.values())
-    withdrawn_ids = load_withdrawn_ids(session, *conditions) if has_leavers else set()
+    withdrawn_ids = set(session.scalars(select_withdrawn_ids(*conditions))) if has_leavers else set()
 
     return {
         enrolment: replace(
