@@ -108,6 +108,12 @@ def test_the_first_list_loads_no_editor_dialog_or_pdf_writer(club_demonstration:
     assert set(_NOT_FOR_THE_LIST).intersection(modules) == set()
 
 
+def test_the_first_list_of_a_cluster_loads_no_service_of_dues(small_demonstration: Path, tmp_path: Path) -> None:
+    modules = _run_on_copy(_SHOW_LIST, small_demonstration, tmp_path)
+    assert "secretariat.features.dues.queries.call_headcounts" in modules
+    assert "secretariat.features.dues.service" not in modules
+
+
 def test_a_feature_that_is_off_loads_only_its_declarations(visit: dict[str, list[str]]) -> None:
     switched_off = get_features().keys() - visit["features"]
     assert {"charters", "grants", "press", "projects"} <= switched_off

@@ -28,8 +28,8 @@ from secretariat.features.bank.rules.matching_types import BankMovement, Counter
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.dues.importing.promotion_codes import apply_promotion_codes
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries import load_open_charges
 from secretariat.features.dues.queries.expected_dues import load_labelled_year, load_payment_season
+from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.service.collection import refund_due

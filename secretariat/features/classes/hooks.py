@@ -27,7 +27,9 @@ def _load_page() -> type[ClassesPage]:
 
 
 def _has_classes(app: Application) -> bool:
-    return bool(app.members.class_names())
+    from secretariat.features.members.queries.dues_options import load_class_names
+
+    return bool(app.store.query(load_class_names))
 
 
 PAGES.add(

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -12,10 +11,8 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row, Select, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import search_key
-from secretariat.db.attachments import load_attachment_content
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.gifts.models import TaxReceipt, TaxReceiptLine
@@ -36,7 +33,6 @@ from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMe
 from secretariat.features.members.models import Erasure, Party
 from secretariat.features.members.rules.members import format_pseudonym
 from secretariat.hookspecs.people import ExternalPerson
-from secretariat.pdf.signature_blocks import DocumentSignatory
 
 GiftsByKey = Mapping[tuple[int, date], Gift]
 """Gifts by ``Gift.key``: the id of the payment, and the day on which it gave."""
@@ -184,18 +180,6 @@ def _parse_issuer(stored: Mapping[str, Any]) -> ReceiptIssuer:
     fields = dict(stored)
     fields["signatories"] = tuple(ReceiptSignatory(**signatory) for signatory in stored["signatories"])
     return ReceiptIssuer(**fields)
-
-
-def load_receipt_signatories(session: Session, receipt: TaxReceiptRow) -> tuple[DocumentSignatory, ...]:
-    """Load the names, titles and images with which a receipt was issued."""
-    signatories = []
-    for stored in receipt.issuer.signatories:
-        image = None
-        if stored.signature_digest:
-            with suppress(NotFoundError):  # it was erased with its owner's personal data
-                image = load_attachment_content(session, stored.signature_digest)
-        signatories.append(DocumentSignatory(role=stored.title, name=stored.name, image=image, must_sign=True))
-    return tuple(signatories)
 
 
 def load_certified_amounts(session: Session, *conditions: ColumnElement[bool]) -> dict[tuple[int, date], Decimal]:

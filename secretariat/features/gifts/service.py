@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
@@ -14,6 +16,7 @@ from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.postal_addresses import PostalAddress, format_address_lines
 from secretariat.core.progress import Progress
+from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.look import load_kept_letterhead
 from secretariat.features.association.queries import (
@@ -56,6 +59,7 @@ from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_RO
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.signature_blocks import DocumentSignatory
 
 
 class GiftsService(LetterServiceBase):
@@ -179,7 +183,7 @@ class GiftsService(LetterServiceBase):
 
             sent = load_messages_by_document(session, [row.number for row in rows], today)
             currency = load_currency(session)
-            signatories = {row.id: queries.load_receipt_signatories(session, row) for row in receipts.values()}
+            signatories = {row.id: _load_signatories(session, row) for row in receipts.values()}
 
             def to_addressee(reader: MemberAddressee) -> Addressee:
                 row = receipts[reader.party_id]
@@ -229,3 +233,15 @@ def _build_reader(receipt: TaxReceiptRow, member: MemberAddressee | None) -> Mem
         address_lines=format_address_lines(address),
         address_problem=None,
     )
+
+
+def _load_signatories(session: Session, receipt: TaxReceiptRow) -> tuple[DocumentSignatory, ...]:
+    """Load the names, titles and images with which a receipt was issued."""
+    signatories = []
+    for stored in receipt.issuer.signatories:
+        image = None
+        if stored.signature_digest:
+            with suppress(NotFoundError):  # it was erased with its owner's personal data
+                image = load_attachment_content(session, stored.signature_digest)
+        signatories.append(DocumentSignatory(role=stored.title, name=stored.name, image=image, must_sign=True))
+    return tuple(signatories)

@@ -16,7 +16,8 @@ from secretariat.features.association.queries import load_currency, load_enabled
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries import load_due_rows, load_payment_rows
+from secretariat.features.dues.queries import load_due_rows
+from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.ledger.models import Payment, Receivable, Transaction

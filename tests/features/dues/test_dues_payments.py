@@ -18,6 +18,7 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CancelDue, CancelPayment, RecordPayment, ReserveCredit
+from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.rules.settlement import Charge, DuesStatus
 from secretariat.features.dues.service.payment_checks import OverpaidError, PaymentCancelledError
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -251,7 +252,7 @@ def test_loaded_dues_statuses_agree_with_the_pure_rule_on_every_day(app: Applica
     app.dues.cancel_payment(CancelPayment(id=late, version=1, reason="Chèque sans provision"))
 
     with app.store.read() as unit:
-        charges = queries.load_open_charges(unit.session)
+        charges = load_open_charges(unit.session)
         days = [date(2027, 1, 1), date(2027, 1, 4), date(2027, 2, 1), date(2027, 3, 1), date(2027, 4, 1), TODAY]
         statuses = [queries.load_dues_statuses(unit.session, day) for day in days]
 

@@ -202,7 +202,7 @@ def test_just_after_a_call_the_letter_and_the_record_use_its_date(app: Applicati
         assert "votre effectif au 4 janvier 2027" in text
 
     move_to_january(app, 25)
-    assert app.dues.default_headcount_date() == JANUARY
+    assert app.overview.default_headcount_date() == JANUARY
 
 
 def test_an_import_does_not_advise_brackets_that_exist(

@@ -13,8 +13,6 @@ from secretariat.features.dues.queries.due_balances import (
 )
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.open_charges import load_open_charges
-from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.scales import load_scale_detail, load_scale_rows
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.members.queries.payers import load_payer_rows

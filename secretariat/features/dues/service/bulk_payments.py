@@ -10,10 +10,10 @@ from secretariat.core.progress import Progress
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues import queries
 from secretariat.features.dues.commands import (
     RecordPayment,
 )
+from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.other_debts import (
     build_charge,
     load_other_debts,
@@ -71,7 +71,7 @@ class _OpenDebts:
         party_ids = {command.party_id for command in commands}
         named_ids = {debt_id for command in commands for debt_id in command.allocation or ()}
         party_filter = party_ids if len(party_ids) + len(named_ids) < MAX_IDS_IN_QUERY else None
-        dues = queries.load_open_charges(unit.session, party_filter, named_ids, with_covered=True)
+        dues = load_open_charges(unit.session, party_filter, named_ids, with_covered=True)
 
         # Places and sales are paid only where a command names them, so they are kept under no party.
         self._by_party: dict[int | None, tuple[Charge, ...]] = {}

@@ -14,13 +14,12 @@ from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.base_service import BaseService, query_method, today_query_method
+from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_season_calendar
 from secretariat.features.association.rules import compute_membership_period
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.models import Campaign, Enrolment, Scale
-from secretariat.features.dues.queries.call_headcounts import load_default_headcount_date
 from secretariat.features.dues.queries.season_list import refresh_season_list
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
@@ -53,7 +52,6 @@ class CampaignActions(BaseService):
     """Create, extend and close dues campaigns."""
 
     refresh_season_list = query_method(refresh_season_list)
-    default_headcount_date = today_query_method(load_default_headcount_date)
 
     def campaign_detail(self, year: int | None = None, on: date | None = None) -> CampaignDetail:
         """Load the campaign of the season that starts in ``year`` (default: the latest) as of a date or today."""

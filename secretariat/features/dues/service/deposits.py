@@ -25,10 +25,10 @@ from secretariat.features.association.queries import (
     load_first_unlocked_date,
     load_today,
 )
-from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
 from secretariat.features.dues.queries import deposits, payment_batches
 from secretariat.features.dues.queries.payer_accounts import load_payer_accounts, load_payer_and_debtor_keys
+from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchDetail, UndepositedCheques
 from secretariat.features.dues.rows.payment_entry import PayerAccount, PayerKey
 from secretariat.features.dues.rows.payments import PaymentRow
@@ -72,7 +72,7 @@ class DepositSlipActions(BaseService):
         """Load payments, including cancelled ones, latest first, optionally filtered by date or id."""
         with self._store.read() as unit:
             waiting = unit.session.scalars(select(Payment.id).where(deposits.is_awaiting_deposit(self._today(unit))))
-            return queries.load_payment_rows(unit.session, since, ids, set(waiting))
+            return load_payment_rows(unit.session, since, ids, set(waiting))
 
     def payer_accounts(self, without: int | None = None, paid_on: date | None = None) -> dict[PayerKey, PayerAccount]:
         """Load the payers' open debts and payment habits, ignoring the payment id ``without``."""

@@ -8,9 +8,9 @@ from itertools import chain
 from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.dues import queries
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.other_debts import (
     is_other_debt,
     is_owed_by,
@@ -41,12 +41,12 @@ def load_payer_debts(
     unit: WriteUnit, party_id: int | None, season: PaymentSeason, payer: str = "", ids: Collection[int] = ()
 ) -> tuple[Charge, ...]:
     """Load the dues, places and sales that a payer's payment of a season can pay, and those with the ``ids``."""
-    dues = queries.load_open_charges(unit.session, [party_id], ids, with_covered=True, season=season)
+    dues = load_open_charges(unit.session, [party_id], ids, with_covered=True, season=season)
     others = load_other_charges(unit.session, get_payer_key(party_id, payer), ids)
     return tuple(dict.fromkeys(chain(*dues.values(), others)))
 
 
 def load_payer_dues(unit: WriteUnit, party_id: int | None) -> tuple[Charge, ...]:
     """Load the open dues of a member, her household's included."""
-    dues = queries.load_open_charges(unit.session, [party_id], with_covered=True)
+    dues = load_open_charges(unit.session, [party_id], with_covered=True)
     return () if party_id is None else dues.get(party_id, ())

@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import document_language
 from secretariat.core.progress import Progress
-from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.base_service import BaseService, query_method, today_query_method
+from secretariat.features.dues.queries.call_headcounts import load_default_headcount_date
 from secretariat.features.dues.queries.listed_season import load_listed_day, load_season_labels
 from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.season_list import load_totals_calculator
@@ -32,6 +33,7 @@ class MemberOverviewService(BaseService):
     """
 
     activities = query_method(load_activities)
+    default_headcount_date = today_query_method(load_default_headcount_date)
     season_labels = query_method(load_season_labels)
 
     def rows(self, on: date | None = None, *, archived: bool = False, year: int | None = None) -> tuple[MemberRow, ...]:

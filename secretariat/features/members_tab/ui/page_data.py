@@ -119,7 +119,7 @@ def load_member_page_settings(
         territory=association.territory,
         season=period,
         today=today,
-        recounted_on=app.dues.default_headcount_date() if association.member_kind.has_organisations else None,
+        recounted_on=app.overview.default_headcount_date() if association.member_kind.has_organisations else None,
         time_zone=association.time_zone,
         categories=app.members.categories(),
         colleges=app.members.colleges(),
