@@ -9,6 +9,8 @@ from typing import NamedTuple
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.mail import FEATURE
+from secretariat.features.mail.holds import add_holds
+from secretariat.features.mail.queries.mailings import announces_past_date, load_mailings
 from secretariat.features.mail.routes import FailedDeliveriesRoute, MailingRoute, MailRoute
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules.message_states import (
@@ -126,6 +128,8 @@ def _iter_manual_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Ite
 
 @TODO_ITEMS.implement(FEATURE, order=31)
 def _load_mailing_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    mailings = app.outbox.mailings()
-    to_send = [row for row in mailings if row.count(MANUAL_SEND_STATES) and not app.outbox.announces_past_date(row)]
+    with app.store.read() as unit:
+        mailings = add_holds(unit.session, app.store, load_mailings(unit.session))
+        unsent = [row for row in mailings if row.count(MANUAL_SEND_STATES)]
+        to_send = [row for row in unsent if not announces_past_date(unit.session, row, now)]
     return [*iter_mailing_todos(mailings, now), *_iter_manual_todos(to_send, now)]

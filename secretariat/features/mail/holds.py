@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -10,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.store import Store
 from secretariat.features.mail.models import Message
+from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules.message_states import QUEUED_STATES, HoldReason
 
 CLOCK_TOLERANCE = timedelta(hours=1)
@@ -36,11 +38,14 @@ def build_hold_parameters(store: Store) -> dict[str, Any]:
     }
 
 
-def load_holds(session: Session, store: Store) -> dict[int, HoldReason]:
-    """Load why e-mails are held, by mailing id. The risk of sending twice comes first."""
+def add_holds(session: Session, store: Store, mailings: tuple[MailingRow, ...]) -> tuple[MailingRow, ...]:
+    """Complete the mailings with why their e-mails are held. The risk of sending twice comes first."""
+    if not any(row.count(QUEUED_STATES) for row in mailings):
+        return mailings
+
     parameters = build_hold_parameters(store)
     queued = select(Message.mailing_id).distinct().where(Message.state.in_(QUEUED_STATES))
     holds = dict.fromkeys(session.scalars(queued.where(IS_HELD), parameters), HoldReason.DATE)
     if holds:
         holds |= dict.fromkeys(session.scalars(queued.where(_IS_ELSEWHERE), parameters), HoldReason.ELSEWHERE)
-    return holds
+    return tuple(replace(row, hold=holds.get(row.id)) for row in mailings)

@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
-from datetime import date
+from datetime import date, datetime
 
 from sqlalchemy import ColumnElement, case, distinct, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import MAX_SEARCH_LENGTH, normalize
+from secretariat.features.mail.hookspecs import MAILING_TOPICS
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries.messages import FAMILY_CHANNELS, is_current_message, matches_recipient
 from secretariat.features.mail.rows import MailingRow, SentMailing
+from secretariat.features.mail.rules.kinds import REPORT_MAILING_KINDS
 from secretariat.features.mail.rules.message_states import (
     MessageState,
 )
@@ -42,6 +44,15 @@ def load_sent_mailings(session: Session, kind: str, first_on: date, last_on: dat
         for id_, title, sent_on, count in session.execute(query)
         if sent_on is not None
     ]
+
+
+def announces_past_date(session: Session, mailing: Mailing | MailingRow, now: datetime) -> bool:
+    """Return whether a mailing announces an event or meeting that has begun since it was prepared."""
+    topic = next((topic for topic in MAILING_TOPICS.all() if topic.table == mailing.about_table), None)
+    if topic is None or mailing.about_id is None or mailing.kind in REPORT_MAILING_KINDS:
+        return False
+    starts_at = topic.find_start(session, mailing.about_id)
+    return starts_at is not None and mailing.created_at < starts_at < now
 
 
 def load_mailings(session: Session, search: str = "", mailing_id: int | None = None) -> tuple[MailingRow, ...]:

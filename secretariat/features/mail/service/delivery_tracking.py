@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -15,9 +14,9 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.signed_qr_codes import CodeStatus
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_code_reader, load_time_zone
-from secretariat.features.mail.holds import load_holds
+from secretariat.features.mail.holds import add_holds
 from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries.addresses import load_bounced_addresses, load_current_addresses
@@ -39,7 +38,6 @@ from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessa
 from secretariat.features.mail.rules.message_states import (
     MANUAL_SEND_STATES,
     NEEDS_REVIEW_STATES,
-    QUEUED_STATES,
     SEND_DELAY_S,
     SENT_STATES,
     MessageState,
@@ -78,21 +76,15 @@ class DeliveryTrackingActions(OutboxBase):
     def mailings(self, search: str = "") -> tuple[MailingRow, ...]:
         """Return the mailings, newest first; ``search`` matches recipients, titles and subjects."""
         with self._store.read() as unit:
-            return self._add_holds(unit, load_mailings(unit.session, search))
+            return add_holds(unit.session, self._store, load_mailings(unit.session, search))
 
     def mailing(self, mailing_id: int) -> MailingRow:
         """Return one mailing. Raises ``NotFoundError`` if it does not exist or was withdrawn."""
         with self._store.read() as unit:
-            rows = self._add_holds(unit, load_mailings(unit.session, mailing_id=mailing_id))
+            rows = add_holds(unit.session, self._store, load_mailings(unit.session, mailing_id=mailing_id))
         if not rows:
             raise NotFoundError(N_("This mailing does not exist or was cancelled."))
         return rows[0]
-
-    def _add_holds(self, unit: ReadUnit, rows: tuple[MailingRow, ...]) -> tuple[MailingRow, ...]:
-        if not any(row.count(QUEUED_STATES) for row in rows):
-            return rows
-        holds = load_holds(unit.session, self._store)
-        return tuple(replace(row, hold=holds.get(row.id)) for row in rows)
 
     def messages(self, mailing_id: int) -> tuple[MessageRow, ...]:
         """Return a mailing's messages sorted by recipient; of resent messages, only the latest."""

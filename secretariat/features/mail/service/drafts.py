@@ -11,12 +11,11 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import ReadUnit
-from secretariat.features.mail.hookspecs import MAILING_TOPICS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries.contents import load_message_content
+from secretariat.features.mail.queries.mailings import announces_past_date
 from secretariat.features.mail.queries.messages import load_mailing_messages
-from secretariat.features.mail.rows import EmailDraft, MailingRow, MessageRow, OutgoingMessage
-from secretariat.features.mail.rules.kinds import REPORT_MAILING_KINDS
+from secretariat.features.mail.rows import EmailDraft, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules.message_states import PERSONAL_STALE_REASONS, MessageState, StaleReason
 from secretariat.features.mail.service.outbox_service_base import format_recipient_names
 from secretariat.features.mail.service.remaking import RemakeActions
@@ -45,15 +44,6 @@ class DraftActions(RemakeActions):
             others = [] if draft.batch else [unit.get(Message, row.id) for row in draft.messages[1:]]
             return load_message_content(unit.session, first, others)
 
-    def announces_past_date(self, mailing: Mailing | MailingRow) -> bool:
-        """Return whether a mailing announces an event or meeting that has begun since it was prepared."""
-        topic = next((topic for topic in MAILING_TOPICS.all() if topic.table == mailing.about_table), None)
-        if topic is None or mailing.about_id is None or mailing.kind in REPORT_MAILING_KINDS:
-            return False
-        with self._store.read() as unit:
-            starts_at = topic.find_start(unit.session, mailing.about_id)
-        return starts_at is not None and mailing.created_at < starts_at < self._store.clock.now()
-
     def withdraw_stale_recipients(self, draft: EmailDraft) -> EmailDraft | None:
         """Withdraw the messages of a draft that must no longer be sent; return what is left of it, if anything.
 
@@ -63,7 +53,7 @@ class DraftActions(RemakeActions):
         """
         self.check_not_outdated(draft.mailing_id)
         with self._store.read() as reading:
-            if self.announces_past_date(reading.get(Mailing, draft.mailing_id)):
+            if announces_past_date(reading.session, reading.get(Mailing, draft.mailing_id), self._store.clock.now()):
                 raise UserError(
                     N_(
                         "The meeting or event is past. If you sent this message, confirm it with its date; otherwise, "
