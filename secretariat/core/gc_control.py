@@ -12,8 +12,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache
 
+_YOUNG_THRESHOLD = 700  # Python's own
+_COLLECTIONS_BEFORE_FULL = 100
+_QUIET_CALLS = 60
+
 _pause_count = 0
 _module_count = 0
+_young_count = 0  # after the last call of ``collect_garbage_if_due``
+_quiet_count = 0  # calls in a row that found few new objects
 
 
 @contextmanager
@@ -52,18 +58,27 @@ def freeze_loaded_objects() -> None:
 
 
 def collect_garbage_if_due() -> int:
-    """Collect the generations that exceed their thresholds and return the number of objects freed.
+    """Collect the new objects if there are enough of them, and return the number of objects freed. Call it each second.
 
-    Does nothing during a pause or while modules are being imported, which would only delay startup.
+    A full collection scans every row that a page holds, and freezes the window of a large association. It therefore
+    waits for a minute without activity. Nothing is collected during a pause, or while modules are being imported.
     """
-    global _module_count
+    global _module_count, _young_count, _quiet_count
     before = _module_count
     _module_count = len(sys.modules)
     if _pause_count or _module_count > before:
+        _quiet_count = 0
         return 0
 
+    young_count, _middle_count, collection_count = gc.get_count()
+    is_quiet = young_count - _young_count <= _YOUNG_THRESHOLD
+    _quiet_count = _quiet_count + 1 if is_quiet else 0
+
     freed = 0
-    for generation, (count, threshold) in enumerate(zip(gc.get_count(), gc.get_threshold(), strict=True)):
-        if count > (threshold or 10):
-            freed += gc.collect(generation)
+    if _quiet_count >= _QUIET_CALLS and collection_count >= _COLLECTIONS_BEFORE_FULL:
+        freed = gc.collect()
+    elif young_count > _YOUNG_THRESHOLD:
+        # With the middle generation, which would otherwise gather the rows of several pages for one long scan.
+        freed = gc.collect(1)
+    _young_count = gc.get_count()[0]
     return freed

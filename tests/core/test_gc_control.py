@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import sys
+import weakref
 from collections.abc import Iterator
 
 import pytest
@@ -97,3 +98,21 @@ def test_cycles_made_in_a_pause_are_freed_by_the_next_full_collection() -> None:
     with pause_gc():
         _leave_cycles()
     assert gc.collect() >= 5000
+
+
+def test_a_full_collection_waits_for_a_minute_without_activity() -> None:
+    disable_automatic_gc()
+    old_cycle = Cycle()
+    reference = weakref.ref(old_cycle)
+    gc.collect()
+    del old_cycle
+
+    for _second in range(300):
+        for _number in range(1000):
+            Cycle()
+        collect_garbage_if_due()
+    assert reference() is not None
+
+    for _second in range(60):
+        collect_garbage_if_due()
+    assert reference() is None
