@@ -74,6 +74,7 @@ class NoticeOverlay(QObject):
         self.jobs = JobProgressCard(runner, host)
         self._bar_hosts: dict[QWidget, QWidget] = {self.notice: host, self.jobs: host}
         self._last_obstacles: dict[QWidget, list[QRect]] = {}  # per bar, at its last placement
+        self._last_layouts: dict[QWidget, tuple[QRect, list[QSize], QRect]] = {}  # its bounds, sizes and place then
 
         host.installEventFilter(self)
         self.notice.installEventFilter(self)
@@ -170,14 +171,18 @@ class NoticeOverlay(QObject):
 
         sizes = self._list_possible_sizes(bar, bounds)
         geometry = bar.geometry()
-        should_stay = self._last_obstacles.get(bar) == obstacles or bar.underMouse()
+        has_same_obstacles = self._last_obstacles.get(bar) == obstacles
+        should_stay = has_same_obstacles or bar.underMouse()
+        # On a page without any free place, each poll would search the whole height again.
+        is_settled = has_same_obstacles and self._last_layouts.get(bar) == (bounds, sizes, geometry)
         self._last_obstacles[bar] = list(obstacles)
 
         can_stay = geometry.size() in sizes and bounds.contains(geometry) and is_free(geometry)
-        if not (should_stay and can_stay):
+        if not (is_settled or (should_stay and can_stay)):
             candidates = (find_free_rect(bounds, size, obstacles) for size in sizes)
             geometry = max(candidates, key=lambda rect: (is_free(rect), rect.bottom()))
             bar.setGeometry(geometry)
+        self._last_layouts[bar] = (bounds, sizes, geometry)
         bar.raise_()
         return geometry
 
@@ -233,7 +238,7 @@ def find_free_rect(bounds: QRect, size: QSize, obstacles: Sequence[QRect]) -> QR
     best = QRect(QPoint(MARGIN, bounds.height() - MARGIN - size.height()), size)
     least_covered: int | None = None
 
-    # A crowded page tries every position five times per second, so precompute the obstacles as integers.
+    # A crowded page tries every position, so precompute the obstacles as integers.
     strips = [(left, _find_strip_obstacles(QRect(left, 0, size.width(), bounds.height()), obstacles)) for left in lefts]
 
     for top in range(bounds.height() - MARGIN - size.height(), MARGIN, -_SEARCH_STEP):

@@ -56,8 +56,8 @@ class FormDialog(ModalDialog, FormFrame):
         form.finish()
 
         body = Panel("surface", margins=(0, 0, 8, 0))
-        body.add(form)
         self.body.addWidget(ScrollColumn(body), 1)
+        body.add(form)  # last, because each new ancestor restyles every field
         self.body.addWidget(self.problems)
         self.record = self.add_form_buttons(verb, on=self.submit)
 

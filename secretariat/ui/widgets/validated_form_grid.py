@@ -195,7 +195,7 @@ class FormWidget(QWidget):
         """
         if value is not _NOT_GIVEN:
             set_control_value(control, value)
-        field = FieldRow(text, control, required=required, help=help)
+        field = FieldRow(text, control, required=required, help=help, parent=self)
         if isinstance(control, (QPlainTextEdit, QTextEdit)):
             control.setTabChangesFocus(True)
             if control.maximumHeight() > _NOTE_HEIGHT * 4:
