@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from functools import cache
+from functools import cache, lru_cache
 
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
@@ -254,6 +254,7 @@ def get_indicator_key(key: str) -> str:
     return key.partition(":")[0]
 
 
+@lru_cache(4096)  # the page of a report asks for each figure's about a hundred times
 def get_indicator(key: str) -> Indicator:
     """Return the indicator for a figure key such as ``kind:webinar``."""
     return get_all_indicators()[get_indicator_key(key)]
