@@ -52,6 +52,7 @@ class MemberRow(Struct, frozen=True, kw_only=True):
     number: str
     kind: PartyKind
     name: str
+    folded_name: str
     sort_key: str
     first_name: str
     last_name: str

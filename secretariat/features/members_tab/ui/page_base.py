@@ -54,7 +54,8 @@ class BaseMembersPage(Page):
     def reload_and_show_record(self, record_id: int) -> None:
         """Reload the list, then select the member that was just saved."""
         self._wanted_id = record_id
-        self.live.reload()
+        if not self.live.is_loading:  # the change arrives before the action's result, and has started a reload
+            self.live.reload()
 
     def load_members(self) -> None:
         """Reload the member list in the background."""

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from PySide6.QtCore import Qt
@@ -405,6 +406,16 @@ def test_the_record_proposes_the_date_of_a_recent_call_for_a_new_headcount(
 
     type_in(page, "headcount", "77", qtbot)
     assert page.editing.editor.form.value("headcount_on") == called_on
+
+
+def test_adding_a_member_reads_the_list_once(new_form_page: MembersPage, qtbot: Any) -> None:
+    type_in(new_form_page, "name", "Ephemere", qtbot)
+    choose_first_rate(new_form_page.editing.editor)
+    with patch.object(new_form_page.live, "reload", wraps=new_form_page.live.reload) as reload:
+        new_form_page.editing.editor.submit()  # type: ignore[union-attr]
+        settle(new_form_page, qtbot)
+    assert reload.call_count == 1
+    assert new_form_page.view.current_row().name == "Ephemere"
 
 
 def test_undo_removes_the_new_member_from_the_list(new_form_page: MembersPage, qtbot: Any) -> None:
