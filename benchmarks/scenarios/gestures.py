@@ -1,4 +1,4 @@
-"""Play the main actions of the window, and measure each in processor time, which other programs hardly change."""
+"""Play the main actions of the window, and measure each in processor time."""
 
 from __future__ import annotations
 

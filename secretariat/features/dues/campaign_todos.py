@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
+from functools import partial
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, ngettext
@@ -15,7 +16,8 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.dues_figure import build_dues_figure, format_renewal_count, format_with_lapsed
-from secretariat.features.dues.queries.campaigns import has_active_members, load_campaign_detail
+from secretariat.features.dues.queries.campaigns import has_active_members, load_campaign_status
+from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.letter_recipients import load_newcomers_to_call
 from secretariat.features.dues.queries.rates import load_rates
 from secretariat.features.dues.queries.scales import load_scale_rows
@@ -28,7 +30,8 @@ from secretariat.features.dues.routes import (
     SendDuesCallRoute,
     SendRenewalLettersRoute,
 )
-from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignRow
+from secretariat.features.dues.rows.campaigns import CampaignRow, CampaignStatus
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.season_list import SeasonTotals
 from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.rules.season_change import is_ending
@@ -55,8 +58,11 @@ def load_dues_card(app: Application, today: date) -> KeyFigure:
         session = unit.session
         totals = load_season_totals(session, None, today)
         if has_calls:
-            detail = load_campaign_detail(session, None, today)
-            todos = tuple(iter_call_todos(detail, load_period(session, today), load_mailings(session, ""), today))
+            status = load_campaign_status(session, None, today)
+            load_dues = partial(load_year_dues, session, totals.year, today)
+            todos = tuple(
+                iter_call_todos(status, load_period(session, today), load_mailings(session), today, load_dues)
+            )
         else:
             todos = (*_iter_season_todos(session, today), *_iter_renewal_todos(session, totals, today))
     return replace(build_dues_figure(totals, has_calls=has_calls), todos=todos)
@@ -109,20 +115,26 @@ def _iter_renewal_todos(session: Session, totals: SeasonTotals, today: date) -> 
 
 
 def iter_call_todos(
-    detail: CampaignDetail, period: MembershipPeriod, mailings: Iterable[MailingRow], today: date
+    status: CampaignStatus,
+    period: MembershipPeriod,
+    mailings: Iterable[MailingRow],
+    today: date,
+    load_dues: Callable[[], Sequence[DueRow]],
 ) -> Iterator[TodoItem]:
-    """Yield to-do items for the campaign to open, the call letters to write and the members not called yet."""
-    if detail.campaign is not None:
-        yield from _iter_current_campaign_todos(detail, detail.campaign, mailings, today)
-    if detail.has_members:
-        yield from _iter_new_campaign_todos(detail, period, today)
+    """Yield to-do items for the campaign to open, the call letters to write and the members not called yet.
+
+    ``load_dues`` gives the campaign's dues, which are needed only until its letters are written.
+    """
+    if status.campaign is not None:
+        if _needs_call_letters(status.campaign, mailings, today):
+            yield from _iter_letter_todos(status.campaign, load_dues())
+        yield from _iter_uncalled_todos(status.campaign, status.uncalled_count)
+    if status.has_members:
+        yield from _iter_new_campaign_todos(status, period, today)
 
 
-def _iter_current_campaign_todos(
-    detail: CampaignDetail, campaign: CampaignRow, mailings: Iterable[MailingRow], today: date
-) -> Iterator[TodoItem]:
-    unsent = _describe_unsent_calls(detail)
-    if unsent and _needs_call_letters(campaign, mailings, today):
+def _iter_letter_todos(campaign: CampaignRow, dues: Sequence[DueRow]) -> Iterator[TodoItem]:
+    if unsent := _describe_unsent_calls(dues):
         yield TodoItem(
             key="calls",
             urgency=Urgency.TODAY,
@@ -134,26 +146,28 @@ def _iter_current_campaign_todos(
             route=SendDuesCallRoute(campaign.year),
         )
 
-    if detail.uncalled_count and campaign.is_open:
+
+def _iter_uncalled_todos(campaign: CampaignRow, count: int) -> Iterator[TodoItem]:
+    if count and campaign.is_open:
         yield TodoItem(
             key="uncalled",
             urgency=Urgency.UPCOMING,
             icon="user",
             tone="info",
-            title=ngettext("{count} due not requested yet", "{count} dues not requested yet", detail.uncalled_count),
+            title=ngettext("{count} due not requested yet", "{count} dues not requested yet", count),
             detail=campaign.label,
             verb=_("Request dues"),
             route=CallMissingDuesRoute(),
         )
 
 
-def _iter_new_campaign_todos(detail: CampaignDetail, period: MembershipPeriod, today: date) -> Iterator[TodoItem]:
+def _iter_new_campaign_todos(status: CampaignStatus, period: MembershipPeriod, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item to call this season's dues or, near its end, to prepare the next season's."""
-    is_next_season_called = any(campaign.year > period.year for campaign in detail.campaigns)
+    is_next_season_called = any(campaign.year > period.year for campaign in status.campaigns)
     if is_next_season_called:
         return
 
-    is_called = any(campaign.year == period.year for campaign in detail.campaigns)
+    is_called = any(campaign.year == period.year for campaign in status.campaigns)
     if not is_called and not is_ending(period.ends_on, today):
         yield TodoItem(
             key="call",
@@ -181,11 +195,11 @@ def _iter_new_campaign_todos(detail: CampaignDetail, period: MembershipPeriod, t
         )
 
 
-def _describe_unsent_calls(detail: CampaignDetail) -> str:
+def _describe_unsent_calls(dues: Sequence[DueRow]) -> str:
     """Say who is left to write to while no call letter was written; empty if invoices took the place of them all."""
-    if not any(due.is_invoice_mailed for due in detail.rows):
+    if not any(due.is_invoice_mailed for due in dues):
         return _("No request has been sent yet")
-    count = sum(due.unpaid > 0 and not (due.is_invoice_mailed or due.has_left) for due in detail.rows)
+    count = sum(due.unpaid > 0 and not (due.is_invoice_mailed or due.has_left) for due in dues)
     if not count:
         return ""
     return ngettext(

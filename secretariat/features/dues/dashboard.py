@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 @TODO_ITEMS.implement(FEATURE, order=20)
 def _load_debt_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    debts = app.store.query(load_debts_detail, now.date())
+    debts = app.store.query(load_debts_detail, now.date(), only_late=True)
     return (*iter_debt_todos(debts), *iter_other_debt_todos(debts, has_list=app.member_kind.has_organisations))
 
 

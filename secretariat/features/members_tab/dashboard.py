@@ -122,9 +122,9 @@ def _list_month_ends(today: date, count: int) -> list[date]:
 
 
 def load_member_figures(app: Application, today: date) -> MemberFigures:
-    """Load the members and count them."""
+    """Load the members and count them. Only a club counts all its renewals."""
     with app.store.read() as unit:
-        members = load_member_summaries(unit.session, today)
+        members = load_member_summaries(unit.session, today, counts_renewals=not app.member_kind.has_organisations)
         coverage = load_member_coverage(unit.session, app.clock.now())
         return compute_member_figures(members, today, coverage, load_common_season(unit.session, today).starts_on)
 

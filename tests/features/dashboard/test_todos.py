@@ -133,7 +133,7 @@ def build_event(on: date, **changes: Any) -> Any:
 
 def test_nothing_to_do_gives_no_line() -> None:
     assert list(iter_member_todos(MemberFigures(count=10))) == []
-    assert list(iter_call_todos(build_campaign(), PERIOD, (), TODAY)) == []
+    assert list(iter_call_todos(build_campaign(), PERIOD, (), TODAY, tuple)) == []
     assert list_debt_todos() == []
 
 
@@ -166,13 +166,13 @@ def test_a_convened_meeting_of_today_has_a_todo_that_opens_its_attendance_list()
 def test_a_campaign_has_a_todo_until_its_dues_requests_are_queued() -> None:
     detail = build_campaign()
     cast(Any, detail.campaign).sent_on = None
-    (line,) = iter_call_todos(detail, PERIOD, (), TODAY)
+    (line,) = iter_call_todos(detail, PERIOD, (), TODAY, tuple)
     assert line.route == SendDuesCallRoute(2027)
 
     queued_mailing = SimpleNamespace(
         kind="dues_call", about_id=1, is_paused=False, created_at=NOON, count=lambda _states: 0
     )
-    assert list(iter_call_todos(detail, PERIOD, cast(Any, (queued_mailing,)), TODAY)) == []
+    assert list(iter_call_todos(detail, PERIOD, cast(Any, (queued_mailing,)), TODAY, tuple)) == []
 
 
 def test_convocations_far_ahead_are_not_listed() -> None:
@@ -237,12 +237,12 @@ def test_formal_notices_have_their_own_line() -> None:
 
 
 def test_a_year_without_a_campaign_has_a_todo_to_request_the_dues() -> None:
-    (line,) = iter_call_todos(build_campaign(campaign=None, campaigns=()), PERIOD, (), TODAY)
+    (line,) = iter_call_todos(build_campaign(campaign=None, campaigns=()), PERIOD, (), TODAY, tuple)
     assert line.title == "Demander les cotisations 2027"
 
 
 def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:
-    lines = iter_call_todos(build_campaign(), PERIOD, (), TODAY.replace(month=12))
+    lines = iter_call_todos(build_campaign(), PERIOD, (), TODAY.replace(month=12), tuple)
     assert [line.key for line in lines] == ["call-next"]
 
 

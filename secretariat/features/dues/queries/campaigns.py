@@ -15,7 +15,7 @@ from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
 from secretariat.features.dues.queries.enrolments import is_not_enrolled
 from secretariat.features.dues.queries.season_periods import load_period
-from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignFigures, CampaignRow
+from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignFigures, CampaignRow, CampaignStatus
 from secretariat.features.dues.rows.dues import DueRow, DuesTotal
 from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -77,22 +77,33 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
     )
 
 
-def load_campaign_detail(session: Session, year: int | None, on: date) -> CampaignDetail:
-    """Load a campaign and its dues as of a date; by default a club's running season or the last call.
+def load_campaign_status(session: Session, year: int | None, on: date) -> CampaignStatus:
+    """Load a campaign as of a date; by default a club's running season or the last call.
 
     ``year`` is the season's starting year.
     """
     campaigns = load_campaign_rows(session)
     year = year or load_default_year(session, on)
     campaign = next((row for row in campaigns if row.year == year), None)
-    rows = load_year_dues(session, campaign.year, on) if campaign else ()
-    return CampaignDetail(
+    return CampaignStatus(
         campaign=campaign,
         campaigns=campaigns,
-        figures=compute_campaign_figures(rows),
-        rows=rows,
         uncalled_count=count_uncalled_members(session, campaign, on),
         has_members=has_active_members(session),
+    )
+
+
+def load_campaign_detail(session: Session, year: int | None, on: date) -> CampaignDetail:
+    """Load a campaign, chosen as in :func:`load_campaign_status`, with its dues as of a date."""
+    status = load_campaign_status(session, year, on)
+    rows = load_year_dues(session, status.campaign.year, on) if status.campaign else ()
+    return CampaignDetail(
+        campaign=status.campaign,
+        campaigns=status.campaigns,
+        figures=compute_campaign_figures(rows),
+        rows=rows,
+        uncalled_count=status.uncalled_count,
+        has_members=status.has_members,
         currency=load_currency(session).code,
         on=on,
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -18,10 +18,16 @@ from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import count_debtors
 from secretariat.features.dues.queries.dues_to_collect import load_dues_to_collect
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.letter_recipients import add_credits, load_debtors, load_other_debtors
+from secretariat.features.dues.queries.letter_recipients import (
+    add_credits,
+    load_bank_dates,
+    load_debtors,
+    load_other_debtors,
+)
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail, OtherDebtsRowId
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentRow
 from secretariat.features.dues.rules.reminder_schedule import (
     ReminderHold,
@@ -42,27 +48,38 @@ from secretariat.features.members.rules.field_definitions import TEMPLATE_FACTS
 _PHONE_INDEX = TEMPLATE_FACTS.index("phone")
 
 
-def load_debts_detail(session: Session, on: date) -> DebtsDetail:
-    """Load each debtor's balance and next reminder as of a date, in a constant number of queries."""
-    credits = load_credits(session, with_held=True)
+def load_debts_detail(session: Session, on: date, *, only_late: bool = False) -> DebtsDetail:
+    """Load each debtor's balance and next reminder as of a date, in a constant number of queries.
+
+    ``only_late`` leaves out the rows in which nothing is overdue.
+    """
     dues = load_dues_to_collect(session, on)
-    all_debtors = add_credits(session, load_debtors(session, on, dues, checks_bank=True), credits)
+    other_debts = list(load_other_debts(session, on))
+    is_all_paid = not dues
+    if only_late:
+        dues = _keep_late_debtors(dues)
+        other_debts = _keep_late_debtors(other_debts)
+
+    # A bank line holds back a reminder, so it matters only to those who are late.
+    bank_dates = load_bank_dates(session) if any(debt.overdue for debt in (*dues, *other_debts)) else {}
+    credits = load_credits(session, with_held=True)
+    all_debtors = add_credits(session, load_debtors(session, on, dues), credits)
     bounced_emails = load_bounced_addresses(session)
     credit_by_party = {
         party_id: sum((credit.amount for credit in parts if not credit.allocation.is_held), ZERO)
         for party_id, parts in credits.items()
     }
 
-    rows = [_build_debt_row(debtor, on, bounced_emails, credit_by_party) for debtor in all_debtors]
+    rows = [_build_debt_row(debtor, on, bounced_emails, credit_by_party, bank_dates) for debtor in all_debtors]
     rows.sort(key=lambda row: row.since)
 
-    other_debtors = add_credits(session, load_other_debtors(session, on, load_other_debts(session, on)), credits)
-    others = [_build_debt_row(debtor, on, bounced_emails, credit_by_party) for debtor in other_debtors]
+    other_debtors = add_credits(session, load_other_debtors(session, on, other_debts, checks_bank=False), credits)
+    others = [_build_debt_row(debtor, on, bounced_emails, credit_by_party, bank_dates) for debtor in other_debtors]
 
     latest = next(iter(load_campaign_rows(session)), None)
     currency = load_currency(session)
     settled_count = 0
-    if latest and not rows:
+    if latest and is_all_paid:
         count_dues = select(func.count(Due.id)).where(Due.campaign_id == latest.id, is_due_active(on))
         settled_count = session.scalar(count_dues) or 0
 
@@ -74,6 +91,11 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
         on=on,
         settled_count=settled_count,
     )
+
+
+def _keep_late_debtors(debts: Sequence[DueRow]) -> list[DueRow]:
+    late_ids = {debt.party_id for debt in debts if debt.overdue}
+    return [debt for debt in debts if debt.party_id in late_ids]
 
 
 def load_debtor_summary(session: Session, on: date) -> tuple[int, str]:
@@ -96,9 +118,11 @@ def _build_debt_row(
     on: date,
     bounced_emails: Container[str],
     credit_by_party: Mapping[int, Decimal],
+    bank_dates: Mapping[int, date],
 ) -> DebtRow:
     reader = debtor.reader
-    late = replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
+    late_dues = tuple(due for due in debtor.dues if due.overdue)
+    late = replace(debtor, dues=late_dues, at_bank_on=bank_dates.get(reader.party_id))
     dated_debtor = late if late.dues else debtor  # the dates are those of the overdue dues, if there are any
     since = dated_debtor.since
     level = debtor.cycle.choose_level(dated_debtor.late_debts)

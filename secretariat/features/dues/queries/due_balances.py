@@ -11,7 +11,9 @@ from typing import Any, NamedTuple
 from sqlalchemy import ColumnElement, Select, SQLColumnExpression, Text, case, cast, exists, func, null, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.structs import Struct
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
+from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import Query, alias, bind_ids, cache_statement
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
@@ -94,6 +96,15 @@ class _DueRecord(NamedTuple):
     is_changed: bool
 
 
+class PaidDues(Struct, frozen=True, kw_only=True):
+    """The number and the totals of some dues that are paid in full; ``settled`` is as in a ``DueRow``."""
+
+    due_count: int
+    called: Decimal
+    paid: Decimal
+    settled: Decimal
+
+
 def load_unpaid_dues(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[DueRow, ...]:
     """Load the dues of all years that are unpaid as of a date, oldest first.
 
@@ -122,8 +133,28 @@ def load_dues_paid_by(session: Session, payment_ids: Collection[int], on: date) 
 
 def load_year_dues(session: Session, year: int, on: date) -> tuple[DueRow, ...]:
     """Load the dues of the season that starts in ``year`` as of a date, sorted by member name."""
-    called = Due.campaign_id == select(Campaign.id).where(Campaign.year == year).scalar_subquery()
-    return load_due_rows(session, on, called, order_by=(Party.sort_key, Due.id))
+    return load_due_rows(session, on, _is_of_year(year), order_by=(Party.sort_key, Due.id))
+
+
+def load_open_year_dues(session: Session, year: int, on: date) -> tuple[DueRow, ...]:
+    """Load those of a season's dues that are not paid in full as of a date, even if they are called later."""
+    conditions = (_is_of_year(year), is_due_active(on))
+    ledger = DuesBalanceSql(on, *conditions)
+    records = session.execute(_select_due_records(ledger).where(ledger.amount > ledger.paid)).all()
+    return _build_due_rows(session, on, records, conditions)
+
+
+def sum_paid_year_dues(session: Session, year: int, on: date) -> PaidDues:
+    """Add up the dues of a season that :func:`load_open_year_dues` leaves out, apart from the cancelled ones."""
+    ledger = DuesBalanceSql(on, _is_of_year(year), is_due_active(on))
+    sums = (func.sum(amount, type_=Cents) for amount in (ledger.amount, ledger.paid, ledger.settled))
+    query = ledger.select(func.count(), *sums).where(ledger.amount <= ledger.paid)
+    count, called, paid, settled = session.execute(query).one()
+    return PaidDues(due_count=count, called=called or ZERO, paid=paid or ZERO, settled=settled or ZERO)
+
+
+def _is_of_year(year: int) -> ColumnElement[bool]:
+    return Due.campaign_id == select(Campaign.id).where(Campaign.year == year).scalar_subquery()
 
 
 def load_member_dues(session: Session, party_id: int, on: date) -> tuple[DueRow, ...]:

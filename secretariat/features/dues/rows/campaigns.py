@@ -79,15 +79,20 @@ class CampaignFigures(Struct, frozen=True, kw_only=True):
         return Fraction(int(ratio * 100), 100)
 
 
-class CampaignDetail(Struct, frozen=True, kw_only=True):
-    """Hold a campaign and its dues as of a date; ``campaign`` is None if there is none."""
+class CampaignStatus(Struct, frozen=True, kw_only=True):
+    """A campaign among the others, and who is left to call; ``campaign`` is None if there is none."""
 
     campaign: CampaignRow | None
     campaigns: tuple[CampaignRow, ...]
-    figures: CampaignFigures
-    rows: tuple[DueRow, ...]
     uncalled_count: int
     has_members: bool
+
+
+class CampaignDetail(CampaignStatus, frozen=True, kw_only=True):
+    """A campaign with its dues as of a date."""
+
+    figures: CampaignFigures
+    rows: tuple[DueRow, ...]
     currency: str
     on: date
 

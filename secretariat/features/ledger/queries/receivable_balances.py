@@ -76,15 +76,14 @@ class BalanceSql:
     def balance(self) -> ColumnElement[Decimal]:
         return type_coerce(case((self._kind.cancelled_on <= self._on, 0), else_=self.amount) - self.paid, Cents)
 
+    def select_amounts(self, *columns: Any) -> Select[Any]:
+        """Do as :meth:`select` for columns that need no payment, so that a view of them does not follow payments."""
+        query = select(*columns).select_from(self._kind).where(*self._conditions)
+        return query.outerjoin(self._changed, self._changed.c.receivable_id == self._kind.id)
+
     def select(self, *columns: Any) -> Select[Any]:
         """Build a SELECT over the matching receivables; columns may come from them or from this object."""
-        return (
-            select(*columns)
-            .select_from(self._kind)
-            .outerjoin(self._received, self._received.c.receivable_id == self._kind.id)
-            .outerjoin(self._changed, self._changed.c.receivable_id == self._kind.id)
-            .where(*self._conditions)
-        )
+        return self.select_amounts(*columns).outerjoin(self._received, self._received.c.receivable_id == self._kind.id)
 
 
 @cache_statement

@@ -18,6 +18,7 @@ from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.classes import load_last_pupil_ids, load_stop_days
+from secretariat.features.dues.queries.dues_status import load_ids_to_renew
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -82,11 +83,15 @@ def has_listed_members(session: Session) -> bool:
     return session.scalar(query.limit(1)) is not None
 
 
-def load_member_summaries(session: Session, today: date) -> list[MemberSummary]:
-    """Load of today's list only what the home page counts, in the same order."""
+def load_member_summaries(session: Session, today: date, *, counts_renewals: bool) -> list[MemberSummary]:
+    """Load of today's list only what the home page counts, in the same order.
+
+    Without ``counts_renewals``, only those who lack papers are marked as being to renew.
+    """
     members = _load_listed_members(session, today, archived=False, is_past=False, is_over=False)
-    dues_statuses = load_dues_statuses(session, today, known_members=members)
     missing_papers = load_missing_papers(session, today, known_members=members)
+    checked = members if counts_renewals else {party_id: members[party_id] for party_id in missing_papers}
+    ids_to_renew = load_ids_to_renew(session, today, checked)
     mailboxes = MemberEmailResolver(session, today)
     reached_ids = load_ids_reached_elsewhere(session, today)
 
@@ -108,7 +113,7 @@ def load_member_summaries(session: Session, today: date) -> list[MemberSummary]:
                 joined_on=member.joined_on,
                 left_on=member.left_on,
                 is_enrolled=member.is_enrolled,
-                is_to_renew=dues_statuses[id_].is_to_renew,
+                is_to_renew=id_ in ids_to_renew,
                 is_unreachable=_is_unreachable(member.state, contact_email, postcode, city, id_ in reached_ids),
                 missing_papers=missing_papers.get(id_, ()),
             )
@@ -328,6 +333,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 number=number,
                 kind=kind,
                 name=name,
+                folded_name=folded_name,
                 sort_key=sort_key,
                 first_name=intern(first_name),
                 last_name=last_name,
