@@ -18,6 +18,7 @@ from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.engines import create_database_file
 from secretariat.db.store import Store
+from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -83,6 +84,22 @@ def test_demo_does_not_overwrite_a_text_file(run: Run, tmp_path: Path) -> None:
     text.write_text("à garder", encoding="utf-8")
     assert run("demo", text, "--no-window").code == 1
     assert text.read_text(encoding="utf-8") == "à garder"
+
+
+def test_demo_does_not_replace_a_demonstration_in_which_the_user_has_worked(run: Run, tmp_path: Path) -> None:
+    file = tmp_path / "essai.secretariat"
+    app = Application(Store.create(file, actor="Camille", workstation="s"))
+    app.association.create_association(CreateAssociation(name="Essai", is_demonstration=True))
+    app.store.make_history_permanent()
+    app.members.save_category(SaveCategory(name="Écoles"))
+    app.close_without_backup()
+    written = file.read_bytes()
+
+    refused = run("demo", file, "--no-window", "--members", "40")
+    assert refused.code == 1
+    assert "--yes" in refused.err
+    assert run("demo", file, "--no-window", "--keep").code == 0
+    assert file.read_bytes() == written
 
 
 def test_demo_with_keep_and_no_screen_writes_its_pdfs_and_leaves_an_existing_demonstration_unchanged(
@@ -375,7 +392,7 @@ def test_import_without_a_name_column_suggests_the_map_option(run: Run, demo: Pa
     assert len(refused.err.splitlines()) == 1
     assert "--map 1=name" in refused.err
 
-    assert run("--db", demo, "members", "import", source, "--map", "1=name").code == 0
+    assert run("--db", demo, "members", "import", source, "--map", "1=name", "--default-rate", "Entreprises").code == 0
 
 
 @pytest.mark.parametrize("command", [("dues", "call"), ("dues", "list"), ("events", "list"), ("cards", "x.pdf")])
@@ -626,7 +643,8 @@ def test_import_reads_the_named_sheet_and_lists_the_sheets_if_the_name_is_unknow
         page.write_row(1, 0, (name, "79000", "Niort"))
     book.close()
 
-    assert run("--db", demo, "members", "import", source, "--sheet", "Adhérents").code == 0
+    options = ("--sheet", "Adhérents", "--default-rate", "Entreprises")
+    assert run("--db", demo, "members", "import", source, *options).code == 0
     assert "Épicerie d’essai" in run("--db", demo, "members", "list", "--search", "epicerie").out
     assert "Rien d’utile" not in run("--db", demo, "members", "list").out
 

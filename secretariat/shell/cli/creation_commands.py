@@ -29,13 +29,27 @@ def create_demo(context: CommandContext, arguments: Namespace) -> None:
 
     Without a screen, build it here and write sample membership cards and convocations beside the file.
 
-    Raises ``UserError`` if the number of members does not suit the profile, or if the file holds a real association.
+    Raises ``UserError`` if the number of members does not suit the profile, or if the file holds a real association
+    or, without ``--keep`` or ``--yes``, somebody's work.
     """
-    from secretariat.shell.demo.build import build_demo, check_demo_member_count, is_demo_reusable, remove_old_demo
+    from secretariat.shell.demo.build import (
+        build_demo,
+        check_demo_member_count,
+        has_user_worked_in,
+        is_demo_reusable,
+        remove_old_demo,
+    )
 
     check_demo_member_count(arguments.profile, arguments.members)
     file = check_output_path(arguments.file)
-    is_reused = arguments.keep and is_demo_reusable(file, SystemClock().today("Europe/Paris"))
+    is_used = has_user_worked_in(file)
+    is_reused = arguments.keep and (is_used or is_demo_reusable(file, SystemClock().today("Europe/Paris")))
+    if is_used and not (is_reused or context.consents):
+        message = N_(
+            "Somebody has worked in “{name}”. Add --keep to open it, or start with “secretariat --yes” to replace it."
+        )
+        raise UserError(message, name=file.name)
+
     has_window = not arguments.no_window and context.has_screen()
     fill = partial(build_demo, profile=arguments.profile, members=arguments.members)
 
