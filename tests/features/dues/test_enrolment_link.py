@@ -1,14 +1,17 @@
 """Test the link for enrolling or paying online in the letters about dues."""
 
 import io
+from datetime import date
 
 import pytest
 import zxingcpp
 
 from secretariat.application import Application
-from secretariat.core.errors import UserError
+from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.association.commands import UpdateAssociation
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.pdf.pdf_samples import render_grey_page
 from tests.helpers.renewing_club import RenewingClub
@@ -77,3 +80,29 @@ def test_opening_a_season_asks_once_whether_the_link_still_serves(app: Applicati
     letters = app.dues_letters.prepare_renewals(2027, [club.anne])
     text = render_letter_text(letters.build_letter(letters.addressees[0], by_email=True))
     assert (LINK in text) is not is_removed
+
+
+@pytest.mark.parametrize("is_priced", [False, True], ids=["same prices", "new prices"])
+def test_a_season_without_new_prices_asks_about_the_link_at_its_first_letter(app: Application, is_priced: bool) -> None:
+    club = RenewingClub(app)
+    save_link(app, LINK)
+    if is_priced:
+        club.open_next_season()
+    club.go_to(date(2027, 9, 5))
+    questions: list[ActionQuestion] = []
+
+    def send(party_id: int, *, is_link_right: bool) -> None:
+        def answer(question: ActionQuestion) -> bool:
+            questions.append(question)
+            return not is_link_right
+
+        letters = app.dues_letters.prepare_renewals(2027, [party_id])
+        with answering(answer):
+            queue_mailing(app, letters, {party_id: (Channel.PAPER,)}, enclosures=())
+
+    if not is_priced:
+        with pytest.raises(OperationCancelledError):
+            send(club.anne, is_link_right=False)
+    send(club.anne, is_link_right=True)
+    send(club.michel, is_link_right=True)
+    assert [LINK in question.text for question in questions] == ([] if is_priced else [True, True])
