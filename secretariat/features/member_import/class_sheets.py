@@ -17,6 +17,7 @@ from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.member_import.dues_columns import NAME_KEYS
 from secretariat.features.member_import.total_rows import is_summary_row, read_price_row
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.rules.field_definitions import CONTACT_FACTS, LOCATION_FACTS
 from secretariat.formats.table_reader import ParsedTable, Row, format_unread_sheets
 
 _MAX_SHEETS = 20
@@ -30,6 +31,8 @@ _DUES_TITLE = re.compile(r"\b(?:paye|paie|re?gl|vers|mode|moyen|ch\w?q|encaiss|s
 _MEANS = (r"che?q\w*", r"vir\w*", r"esp\w*", r"cb|carte")
 _PLAIN_AMOUNT = re.compile(r"[\d\s.,+x€-]+")
 _CROSS_REFERENCE = re.compile(r"(?:voir|cf)\b.*|offerte?|gratuite?")
+_DETAIL_KEYS = (*CONTACT_FACTS, *LOCATION_FACTS)
+_PROOF_KEYS = ("born_on", "street", *CONTACT_FACTS)
 _MONEY_ROLES = (
     *PRICE_ROLES,
     *PART_PAYMENT_ROLES,
@@ -154,7 +157,10 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
         warnings.append(_("On several sheets, amounts added up: {names}.", names=format_list(merged_names)))
     if unmerged_names:
         warnings.append(
-            _("On several sheets, amounts not added up: {names}. Check their dues.", names=format_list(unmerged_names))
+            _(
+                "On several sheets, with differing lines: {names}. Check their dues.",
+                names=format_list(unmerged_names),
+            )
         )
     return replace(source, table=replace(source.table, rows=list(rows.values())), sheet_warning=" ".join(warnings))
 
@@ -164,13 +170,32 @@ def _merge_rows(rows: Sequence[Row], headers: Sequence[str], mapping: MemberColu
     paid = [position for position, role in mapping.roles.items() if role in (ColumnRole.PAYMENT, *PART_PAYMENT_ROLES)]
     have_paid = [any(sum_cell(row.cells[position]) for position in paid) for row in rows]
 
+    details = {
+        position: _list_distinct_cells([row.cells[position] for row in rows])
+        for position, key in enumerate(mapping.keys)
+        if key in _DETAIL_KEYS and _is_one_person(rows, mapping.keys)
+    }
+
     merged = []
     for position in range(len(mapping.keys)):
+        if details.get(position):
+            merged.append(details[position][0])
+            continue
         cell = _merge_column([row.cells[position] for row in rows], have_paid, headers[position], mapping, position)
         if cell is None:
             return None
         merged.append(cell)
+
+    # The column of the sheets keeps the details that the record has no room for.
+    if other_details := [cell for cells in details.values() for cell in cells[1:]]:
+        merged[-1] += f" ({', '.join(other_details)})"
     return tuple(merged)
+
+
+def _is_one_person(rows: Sequence[Row], keys: Sequence[str]) -> bool:
+    """Return whether the lines of one name all have the same date of birth, e-mail, phone or street."""
+    columns = ([row.cells[position] for row in rows] for position, key in enumerate(keys) if key in _PROOF_KEYS)
+    return any(all(cells) and len(_list_distinct_cells(cells)) == 1 for cells in columns)
 
 
 def _merge_column(

@@ -10,6 +10,7 @@ from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportReport
 from tests.helpers.dues_sheets import create_school, format_dues
 
+HEADERS = "Nom;Prénom;Dû;Payé;Date de naissance;Mode;Téléphone;Adresse"
 TUESDAY = "Roy;Anne;60;60;01/02/1980;chq|Blin;Luc;60;20;03/04/1975"
 
 
@@ -19,7 +20,7 @@ def write_class_workbook(folder: Path, second: str, name: str = "Jeudi", first: 
     with Workbook(str(path)) as book:
         for title, text in (("Mardi", first), (name, second)):
             sheet = book.add_worksheet(title)
-            for index, line in enumerate(f"Nom;Prénom;Dû;Payé;Date de naissance;Mode|{text}".split("|")):
+            for index, line in enumerate(f"{HEADERS}|{text}".split("|")):
                 sheet.write_row(index, 0, line.split(";"))
     return path
 
@@ -48,6 +49,20 @@ def test_a_members_record_names_the_sheets_that_list_her(app: Application, tmp_p
     assert ("Feuille", "Mardi, Jeudi") in [(field.label, field.after) for field in report.lines[0].differences]
 
 
+@pytest.mark.parametrize("details", ["0622222222;3 rue Haute", "0611111111;3 r. Haute"])
+def test_a_pupil_whose_details_differ_between_sheets_has_her_amounts_added(
+    app: Application, tmp_path: Path, details: str
+) -> None:
+    create_school(app)
+    first = "Roy;Anne;60;60;;chq;0611111111;3 rue Haute|Blin;Luc;60;20"
+    path = write_class_workbook(tmp_path, f"Sol;Eve;40;40|Roy;Anne;40;10;;chq;{details}", first=first)
+    report = import_joined_sheets(app, path)
+
+    assert format_dues(app) == "100/70 60/20 40/40"
+    shown = " ".join(field.after for field in report.lines[0].differences).replace("\u00a0", " ")
+    assert all(detail.replace(" ", "") in shown.replace(" ", "") for detail in details.split(";"))
+
+
 def test_namesakes_keep_their_own_amounts(app: Application, tmp_path: Path) -> None:
     create_school(app)
     import_joined_sheets(app, write_class_workbook(tmp_path, "Sol;Eve;40;40|Roy;Anne;40;10;05/06/1999"))
@@ -58,7 +73,7 @@ def test_namesakes_keep_their_own_amounts(app: Application, tmp_path: Path) -> N
 def test_payments_that_cannot_be_added_across_sheets_are_reported(app: Application, tmp_path: Path, paid: str) -> None:
     create_school(app)
     report = import_joined_sheets(app, write_class_workbook(tmp_path, f"Sol;Eve;40;40|Roy;Anne;40;{paid}"))
-    assert "non additionnés" in report.total_warning
+    assert "lignes différentes" in report.total_warning
 
 
 def test_a_section_of_former_members_ends_with_its_sheet(app: Application, tmp_path: Path) -> None:
