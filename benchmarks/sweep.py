@@ -143,7 +143,7 @@ def _sweep_club(club: MeasuredAssociation, random: Random) -> None:
 def _sweep_autumn(club: MeasuredAssociation, members: Sequence[club_files.Person], random: Random) -> None:
     year = _YEARS[-1]
     club_files.write_orders(club.folder / "orders.csv", members, year, random)
-    club.run("import HelloAsso", "members", "import", "orders.csv", "--doubtful", may_refuse=True)
+    club.run("import HelloAsso", "members", "import", "orders.csv", "--doubtful", "--no-instalments", may_refuse=True)
 
     club_files.write_statement(club.folder / "bank.csv", members, year, club.run("", "dues", "list"), random)
     club.today = date(year, 11, 2)

@@ -4,13 +4,19 @@ from __future__ import annotations
 
 from argparse import ArgumentParser, BooleanOptionalAction, Namespace
 from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import date
 
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.importing.payment_questions import NONE_DEPOSITED, PaymentAnswers, PaymentQuestions
+from secretariat.importing.payment_questions import (
+    NONE_DEPOSITED,
+    PaymentAnswers,
+    PaymentQuestions,
+    UnknownRefundDateError,
+)
 
 
 def add_payment_options(parser: ArgumentParser, *, has_cheques: bool = True, has_campaign: bool = False) -> None:
@@ -20,7 +26,7 @@ def add_payment_options(parser: ArgumentParser, *, has_cheques: bool = True, has
         deposit_help = _("the cheques received up to this date are at the bank; the others await a slip")
         parser.add_argument("--deposited-until", metavar="DATE|all|none", help=deposit_help)
 
-    refund_help = _("the date of an order’s refund; today by default")
+    refund_help = _("the date of an order’s refund")
     parser.add_argument("--refunded-on", action="append", default=[], metavar=_("ORDER=DATE"), help=refund_help)
     export_help = _("the day on which an old list of orders was exported")
     parser.add_argument("--exported-on", metavar=_("DATE"), help=export_help)
@@ -53,6 +59,15 @@ def parse_payment_options(arguments: Namespace, today: date) -> PaymentAnswers:
     )
 
 
+@contextmanager
+def naming_refund_option() -> Iterator[None]:
+    """Add to the refusal of an undated refund the option that answers it."""
+    try:
+        yield
+    except UnknownRefundDateError as error:
+        raise UnknownRefundDateError(N_("{refusal} Add --refunded-on ORDER=DATE."), refusal=error) from error
+
+
 def iter_payment_notes(questions: PaymentQuestions, arguments: Namespace, currency: str) -> Iterator[str]:
     """Yield the answers that an import took, each with the option that changes it."""
     if questions.cheques:
@@ -65,6 +80,9 @@ def iter_payment_notes(questions: PaymentQuestions, arguments: Namespace, curren
         )
 
     for refund in questions.refunds:
+        if refund.needs_date:
+            yield _("{refusal} Add --refunded-on ORDER=DATE.", refusal=f"{refund.describe(currency)}.")
+            continue
         yield _(
             "{refund}: the refund is dated {day}. Use {option} to choose another date.",
             refund=refund.describe(currency),
@@ -73,10 +91,8 @@ def iter_payment_notes(questions: PaymentQuestions, arguments: Namespace, curren
         )
 
     if questions.asks_instalments and arguments.instalments is None:
-        yield _(
-            "Can this campaign be paid in instalments? Answer with --instalments or --no-instalments. Without an "
-            "answer, the orders count as paid in full until you import HelloAsso’s list of payments."
-        )
+        question = _("Can this campaign be paid in instalments?")
+        yield _("{refusal} Add --instalments or --no-instalments.", refusal=question)
     if questions.awaited_count:
         yield ngettext(
             "{count} order awaits HelloAsso’s list of payments. Import it with “secretariat members import”.",

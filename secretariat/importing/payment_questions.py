@@ -18,7 +18,7 @@ import msgspec
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money, format_short_date, join_details
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date, join_details
 from secretariat.core.money import get_currency
 from secretariat.core.structs import Struct
 
@@ -30,6 +30,10 @@ _USUAL_WAIT = timedelta(days=30)  # a cheque that is older has usually gone to t
 
 class RefundDateError(UserError):
     """Raised when a refund is given a date on which it cannot have been made."""
+
+
+class UnknownRefundDateError(RefundDateError):
+    """Raised when a refund that may belong to an earlier financial year is given no date."""
 
 
 class PaymentAnswers(Struct, frozen=True, kw_only=True):
@@ -62,7 +66,8 @@ class ListedCheque(NamedTuple):
 class RefundQuestion(Struct, frozen=True, kw_only=True):
     """Describe a refund that a list does not date. ``key`` is the reference of its order, or else the name.
 
-    ``valid_on`` is the day of the last list that showed the order as valid. ``day`` is the date that is taken.
+    ``valid_on`` is the day of the last list that showed the order as valid. ``day`` is the date that is taken,
+    unless the refund ``needs_date``: it may belong to an earlier financial year, and the user has not dated it.
     """
 
     key: str
@@ -71,6 +76,7 @@ class RefundQuestion(Struct, frozen=True, kw_only=True):
     paid_on: date
     valid_on: date | None
     day: date
+    needs_date: bool
 
     def describe(self, currency: str) -> str:
         """Return whose order it is and the amount, in the currency with a code."""
@@ -135,6 +141,9 @@ class PaymentInquiry:
         finally:
             _inquiry.reset(token)
 
+        if undated := [refund.key for refund in self._refunds.values() if refund.needs_date]:
+            message = N_("Give the date of the refund (order {orders}). It decides in which financial year it counts.")
+            raise UnknownRefundDateError(message, orders=format_list(undated))
         for refund in self._refunds.values():
             refund.check(refund.day, self._today, was_export_old=self.answers.was_export_old)
 
@@ -142,11 +151,19 @@ class PaymentInquiry:
         self._cheques.append(cheque)
         return cheque.paid_on <= self._deposited_until
 
-    def date_refund(self, key: str, name: str, amount: Decimal, paid_on: date, valid_on: date | None = None) -> date:
-        """Return the date of a refund. The parts that have one key share a question."""
-        # Today is the only day by which the refund has surely been made, and it changes no earlier year.
+    def date_refund(
+        self, key: str, name: str, amount: Decimal, paid_on: date, valid_on: date | None, *, spans_years: bool
+    ) -> date:
+        """Return the date of a refund. The parts that have one key share a question.
+
+        With ``spans_years``, the days on which it can have been made are in several open financial years.
+        """
+        # Today is the only day by which the refund has surely been made.
         day = self.answers.refund_dates.get(key, self._today)
-        question = RefundQuestion(key=key, name=name, amount=amount, paid_on=paid_on, valid_on=valid_on, day=day)
+        needs_date = spans_years and key not in self.answers.refund_dates
+        question = RefundQuestion(
+            key=key, name=name, amount=amount, paid_on=paid_on, valid_on=valid_on, day=day, needs_date=needs_date
+        )
         if known := self._refunds.get(key):
             question = replace(question, amount=known.amount + amount, paid_on=max(known.paid_on, paid_on))
         self._refunds[key] = question

@@ -146,7 +146,7 @@ def _create_club(run: Run, folder: Path) -> tuple[str, Path]:
 
 def test_import_previews_the_dues_and_leaves_a_debt_only_to_those_named_as_owing(run: Run, tmp_path: Path) -> None:
     database = _create_club(run, tmp_path)
-    command = (*database, "members", "import", PAHEKO / "paheko-members.csv")
+    command = (*database, "members", "import", PAHEKO / "paheko-members.csv", "--default-rate", "Adulte")
 
     preview = run(*command, "--dry-run")
     assert "62 adhérents · 4 960,00 € demandés" in " ".join(preview.out.split())
@@ -178,7 +178,7 @@ def test_paheko_lists_are_imported_with_their_debts_and_member_numbers(run: Run,
     # The sample has no list of the rate « Jeune », so the season's list stands in for it.
     for name in ("paheko-rate-adulte-2026.csv", "paheko-season-2026.csv"):
         run(*database, "members", "import", PAHEKO / name)
-    run(*database, "members", "import", PAHEKO / "paheko-members.csv", "--settled")
+    run(*database, "members", "import", PAHEKO / "paheko-members.csv", "--settled", "--default-rate", "Adulte")
 
     debts = run(*database, "debts").out
     assert debts.count("En retard") == 14
@@ -253,3 +253,20 @@ def test_new_refuses_an_impossible_family_discount(run: Run, tmp_path: Path, mem
 
     assert run("new", file, "--name", "Club", "--members", members, "--family-discount", discount).code == 1
     assert not file.exists()
+
+
+def test_newcomers_without_a_rate_are_not_imported_until_one_is_chosen(run: Run, tmp_path: Path) -> None:
+    file = tmp_path / "club.secretariat"
+    source = tmp_path / "liste.csv"
+    source.write_text("Nom;Prénom;Tarif\nROY;Anne;Adulte\nSOL;Tom;\n", encoding="utf-8")
+    run("new", file, "--name", "Chorale", "--members", "persons", "--rate", "Adulte=60", "--rate", "Enfant=40")
+    command = ("--db", file, "members", "import", source)
+
+    for options in ((), ("--default-rate", "Senior")):
+        refused = run("--yes", *command, *options)
+        assert refused.code == 1
+        assert "--default-rate" in refused.err
+        assert "Enfant" in refused.err
+
+    assert "100,00" in run(*command, "--default-rate", "enfant").out
+    assert run(*command).code == 0  # a known member keeps her rate

@@ -250,11 +250,11 @@ class BankService(ReconciliationActions):
                 with inquiry.gathering():
                     results = importer.import_lines(progress, (answers or {}).get("twins", ""))
                     order_notes, order_advice = importer.record_orders()
-                questions = inquiry.questions
-                if asks_refund_dates and any(
-                    back.key not in inquiry.answers.refund_dates for back in questions.refunds
-                ):
-                    raise UndatedRefundsError(questions, results[0].currency)
+                    questions = inquiry.questions
+                    if asks_refund_dates and any(
+                        back.key not in inquiry.answers.refund_dates for back in questions.refunds
+                    ):
+                        raise UndatedRefundsError(questions, results[0].currency)
 
                 importer.store_original(content)
                 importer.remember_answers(answers or {})

@@ -33,6 +33,14 @@ class UndatedPaymentsError(UserError):
     """Raised when neither a list nor the user dates the payments of a season that is over."""
 
 
+class UnchosenRateError(UserError):
+    """Raised when a list gives no rate for some new members, and the user has not chosen theirs."""
+
+
+class UnknownInstalmentsError(UserError):
+    """Raised when the user has not said whether the campaign of a list of orders has instalments."""
+
+
 class UnpricedSeasonError(UserError):
     """Raised when a list is for a past season whose rates the user has not given."""
 

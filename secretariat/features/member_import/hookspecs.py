@@ -228,10 +228,6 @@ class ListedPayments(Protocol):
         """Return the date of a known member's new headcount, if the list gives none."""
 
     @property
-    def bracket_rates(self) -> Collection[str]:
-        """Return the names of the rates whose price depends on the headcount in the list's season."""
-
-    @property
     def later_enrolled_ids(self) -> Collection[int]:
         """Return the party ids of those enrolled for a season after the list's; none if the list names no season."""
 

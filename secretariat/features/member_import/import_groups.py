@@ -64,6 +64,11 @@ def _find_default_category_id(categories: Iterable[Category]) -> int | None:
     return next((row.id for row in categories if not row.is_honorary), None)
 
 
+def load_usual_rate_names(session: Session) -> list[str]:
+    """Load the names of the rates that are not honorary, in display order."""
+    return [row.name for row in _load_categories(session).values() if not row.is_honorary]
+
+
 def build_category_finder(session: Session) -> Callable[[str], tuple[int, str]]:
     """Return a function that maps a cell's text to the ``(id, name)`` of a new member's category.
 

@@ -213,7 +213,7 @@ class MemberImporter:
     def _list_report_notes(self, proposals: Sequence[ImportProposal]) -> list[str]:
         """Return the notes on the whole file."""
         notes = [*self._source.table.warnings, *self.parsed.warnings, format_side_list_warning(self._source.table)]
-        notes += (*self.matched.notes, *self.prices.warnings, self._format_new_groups_note())
+        notes += (*self.matched.notes, self._format_new_groups_note())
         if self._signatures:
             notes = [*self._signatures.iter_notes(), *notes]
         if self._dues:
@@ -300,6 +300,7 @@ class MemberImporter:
             figure_columns=tuple(figures.values()),
             activity_candidates=list_activity_candidates(headers, lines, self._mapping),
             rate_questions=rate_questions,
+            default_rate_question=self.prices.default_rate_question,
             activity_questions=activity_questions,
             activity_names=tuple(self.prices.activities.names),
             season=season,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -12,8 +12,9 @@ from itertools import product
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, for_document, ngettext, pgettext
+from secretariat.core.i18n import _, for_document, pgettext
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.text_normalization import group_key
 from secretariat.features.member_import.activity_cells import find_compound_names, split_activities
 from secretariat.features.member_import.amount_cells import is_blank, is_tick, split_priced_name, sum_cell
 from secretariat.features.member_import.club_columns import PRICE_ROLES, ColumnRole
@@ -22,7 +23,7 @@ from secretariat.features.member_import.dues_options import ListedOptions
 from secretariat.features.member_import.exported_prices import propose_exported_prices
 from secretariat.features.member_import.exported_seasons import ExportedCells, load_exported_cells
 from secretariat.features.member_import.hookspecs import ListedMember, ListedOrders, ListedPayments, OrderedChoice
-from secretariat.features.member_import.import_groups import build_category_finder
+from secretariat.features.member_import.import_groups import build_category_finder, load_usual_rate_names
 from secretariat.features.member_import.imported_lines import ImportedLines
 from secretariat.features.member_import.member_refs import is_saved_ref, is_unsaved_ref
 from secretariat.features.member_import.order_columns import OrderColumns
@@ -33,12 +34,13 @@ from secretariat.features.member_import.rate_matching import (
     RateMatcher,
     find_rate_by_price,
 )
-from secretariat.features.member_import.rows import RateQuestion
+from secretariat.features.member_import.rows import DefaultRateQuestion, RateQuestion
 from secretariat.features.member_import.total_rows import find_column_prices
 from secretariat.features.member_import.understanding.family_links import FamilyLinks
 from secretariat.features.member_import.understanding.matches import MemberImportMatches
 from secretariat.features.members.fields.export_headers import get_price_headers
 from secretariat.features.members.queries.dues_options import load_rate_names
+from secretariat.features.members.rules.members import ENDED
 from secretariat.formats.table_types import get_column_title
 
 
@@ -48,10 +50,10 @@ class LinePriceReader:
     Attributes:
         rates: The names of rates that the list uses, matched with the association's.
         activities: The same for activities.
-        default_rate: The name of the rate of a new member whose line gives none.
+        default_rate: The name of the first rate, which stands for a missing one until the user has chosen.
+        default_rate_question: Which rate the new members get whose lines give none; None if there is no choice.
         line_activities: The ``(column, name)`` of the activities of each draft.
         earlier_joining: By party id, the date of an order that predates the one by which a member joined.
-        warnings: The notes on the whole file.
     """
 
     def __init__(
@@ -87,7 +89,6 @@ class LinePriceReader:
         self._rate_lines: dict[int, int] = {}  # by reference, the line of an order that gives the rate
         self.line_activities: dict[int, list[tuple[int, str]]] = defaultdict(list)
         self.earlier_joining: dict[int, date] = {}
-        self.warnings: list[str] = []
 
         known_lines = {party_id: lines.get_cells(index) for index, party_id in lines.party_ids.items()}
         self._exported = load_exported_cells(session, lines.table.headers, known_lines, command.answers.year)
@@ -108,7 +109,8 @@ class LinePriceReader:
         _default_id, self.default_rate = find_category("")
         self._read_section_rates()
         self._read_fee_columns()
-        self._resolve_rates()
+        unrated = self._resolve_rates()
+        self.default_rate_question = self._apply_default_rate(session, unrated, command.answers.default_rate)
 
     def _drop_exported_rates(self) -> None:
         """Ignore the rate of a known member if it is the one that our own export writes for her."""
@@ -313,45 +315,45 @@ class LinePriceReader:
         positions = [position for position, role in self._mapping.roles.items() if role in PRICE_ROLES]
         return any(sum_cell(row.cells[position]) for row in self._table.rows for position in positions)
 
-    def _resolve_rates(self) -> None:
-        """Give each line the name of its rate, and note how many new members get the first rate for want of one."""
-        defaulted_count = 0
+    def _resolve_rates(self) -> list[int]:
+        """Give each line the name of its rate, and return the indexes of the newcomers who are left without one."""
+        unrated = []
         for index, ref in sorted(self._refs.items()):
             values = self._drafts[index].values
             price = self._read_rate_price(index)
             if not values.get("category") and is_unsaved_ref(ref) and self._club_dues:
                 values["category"] = find_rate_by_price(self._club_dues.rate_amounts, price)
+            if not values.get("category") and is_unsaved_ref(ref) and values.get("state") not in ENDED:
+                unrated.append(index)
+                continue
+
             if not values.get("category") and self._needs_prices:
                 values["category"] = self._record_rates.get(ref) or self.default_rate
-            if not values.get("category"):
-                if is_unsaved_ref(ref):
-                    defaulted_count += 1
-            else:
-                asks = self._has_only_persons or self._needs_prices
-                values["category"] = self.rates.resolve(values["category"], asks=asks, price=price)
+            if values.get("category"):
+                values["category"] = self._resolve_rate(values["category"], price)
+        return unrated
 
-        if defaulted_count and len(self.rates.names) > 1:
-            self.warnings.append(self._format_default_rate_note(defaulted_count))
+    def _resolve_rate(self, cell: str, price: Decimal | None) -> str:
+        return self.rates.resolve(cell, asks=self._has_only_persons or self._needs_prices, price=price)
 
-    def _format_default_rate_note(self, count: int) -> str:
-        if self._has_only_persons:
-            return ngettext(
-                "The list gives no rate for {count} person, who gets the rate “{rate}”.",
-                "The list gives no rate for {count} people, who get the rate “{rate}”.",
-                count,
-                rate=self.default_rate,
-            )
+    def _apply_default_rate(
+        self, session: Session, unrated: Sequence[int], chosen: str | None
+    ) -> DefaultRateQuestion | None:
+        """Give the ``chosen`` rate to the drafts that have none. Return the question, unless there is no choice."""
+        if not unrated:
+            return None
 
-        note = ngettext(
-            "The list gives no rate for {count} member, who gets the rate “{rate}”.",
-            "The list gives no rate for {count} members, who get the rate “{rate}”.",
-            count,
-            rate=self.default_rate,
-        )
-        if self._has_rate_column or (self._dues and self.default_rate in self._dues.bracket_rates):
-            return note
-        advice = _(
-            "If a column gives the rates, import it as “Category”. If the dues depend on the headcount, "
-            "enter brackets in the scale instead."
-        )
-        return f"{note} {advice}"
+        names = {group_key(name): name for name in load_usual_rate_names(session)}
+        existing = set(map(group_key, load_rate_names(session).values()))
+        for name in dict.fromkeys(self._drafts[index].values.get("category") for index in self._refs):
+            if name and group_key(name) not in existing:
+                names.setdefault(group_key(name), name)
+
+        answer = names.get(group_key(chosen)) if chosen else None
+        if answer or self._needs_prices:
+            for index in unrated:
+                rate = self._resolve_rate(answer or self.default_rate, self._read_rate_price(index))
+                self._drafts[index].values["category"] = rate
+        if len(names) < 2:
+            return None
+        return DefaultRateQuestion(count=len(unrated), choices=tuple(names.values()), answer=answer)

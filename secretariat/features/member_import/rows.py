@@ -13,7 +13,7 @@ from typing import overload
 
 import msgspec
 
-from secretariat.core.i18n import N_, _, document_language, for_document
+from secretariat.core.i18n import N_, _, document_language, for_document, ngettext
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.structs import Struct
 from secretariat.features.member_import.column_questions import ActivityCandidate
@@ -74,6 +74,22 @@ class RateQuestion(Struct, frozen=True, kw_only=True):
     has_varying_price: bool = False
     is_per_household: bool = False
     is_supplement: bool = False
+
+
+class DefaultRateQuestion(Struct, frozen=True, kw_only=True):
+    """Ask which of the rates ``choices`` is that of the ``count`` new members for whom a list gives none."""
+
+    count: int
+    choices: tuple[str, ...]
+    answer: str | None
+
+    @property
+    def text(self) -> str:
+        return ngettext(
+            "The list gives no rate for {count} new member. Which rate applies?",
+            "The list gives no rate for {count} new members. Which rate applies to them?",
+            self.count,
+        )
 
 
 class ImportProposal(Struct, frozen=True, kw_only=True):
@@ -179,6 +195,8 @@ class ImportAnswers:
 
     rates: Dictionary[str, RateAnswer] = field(default_factory=dict)
     """Answers by the unknown name, as the list writes it."""
+    default_rate: str | None = None
+    """Name of the rate of the new members for whom the list gives none."""
     proposals: Dictionary[str, bool] = field(default_factory=dict)
     """Whether each proposal is accepted, by its key. The others follow ``accepts_all``."""
     accepts_all: bool = False
@@ -201,6 +219,8 @@ class ImportAnswers:
     owing: frozenset[int] | None = None
     """For a list without payments, the keys of the lines that still owe; None if all do."""
     payments: PaymentAnswers = field(default_factory=PaymentAnswers)
+    is_from_user: bool = False
+    """Whether somebody can be asked. If not, as for the demonstration, the first rate and no instalments are taken."""
 
     def accepts(self, key: str, *, by_default: bool = False) -> bool:
         return self.proposals.get(key, self.accepts_all or by_default)
@@ -319,6 +339,7 @@ class ImportReport(Struct, frozen=True, kw_only=True):
     figure_columns: tuple[FigureColumn, ...] = ()
     activity_candidates: tuple[ActivityCandidate, ...] = ()
     rate_questions: tuple[RateQuestion, ...] = ()
+    default_rate_question: DefaultRateQuestion | None = None
     activity_questions: tuple[RateQuestion, ...] = ()
     activity_names: tuple[str, ...] = ()
     season: ListedSeasonSummary = msgspec.field(default_factory=ListedSeasonSummary)

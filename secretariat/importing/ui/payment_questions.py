@@ -187,7 +187,9 @@ class PaymentQuestionsCard(Panel):
         show_added_widgets(self._refund_rows)
 
     def _build_refund_row(self, refund: RefundQuestion, text: str) -> QWidget:
-        field = self._build_date_edit(self._typed_refund_dates.get(refund.key) or refund.day, text)
+        proposed = None if refund.needs_date else refund.day
+        field = self._build_date_edit(self._typed_refund_dates.get(refund.key) or proposed, text)
+        field.requires_year = refund.needs_date
         field.value_changed.connect(partial(self._on_refund_dated, refund))
         self.refund_dates[refund.key] = field
         return wrap_layout(row((label(text, wrap=True), 1), field))

@@ -75,12 +75,10 @@ def test_a_column_that_seldom_names_a_rate_stays_information(app: Application, t
         ("Raison sociale;Catégorie", "Alto Bois;", "Brio Vins;", "Cap Métal;Créateur"),
     ],
 )
-def test_companies_without_a_rate_are_announced_with_the_one_that_they_get(
-    app: Application, tmp_path: Path, lines: tuple[str, ...]
-) -> None:
-    (note,) = import_list(app, tmp_path, *lines).notes
-    assert note.startswith("2 adhérents n’ont pas de tarif")
-    assert "Entreprise" in note
+def test_companies_without_a_rate_raise_one_question(app: Application, tmp_path: Path, lines: tuple[str, ...]) -> None:
+    question = import_list(app, tmp_path, *lines).default_rate_question
+    assert question is not None
+    assert (question.count, question.choices, question.answer) == (2, tuple(rate.name for rate in RATES), None)
 
 
 def test_a_list_for_a_named_season_enrols_those_who_have_not_paid(app: Application, tmp_path: Path) -> None:

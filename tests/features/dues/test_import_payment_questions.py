@@ -97,14 +97,17 @@ def import_list(club: Club, kind: str, *orders: SampleOrder, **answers: Any) -> 
 
 @pytest.mark.parametrize("has_payments", [False, True])
 @pytest.mark.parametrize("kind", ["members", "payments"])
-def test_an_unanswered_refund_leaves_the_year_before_as_it_was(club: Club, kind: str, has_payments: bool) -> None:
+def test_a_refund_that_may_precede_a_closing_needs_its_date(club: Club, kind: str, has_payments: bool) -> None:
     club.import_members(ORDER)
     if has_payments:
         club.import_payments(ORDER)
     before = club.figures(2026)
 
     club.go_to(2027, 10, 20)
-    import_list(club, kind, REFUNDED)
+    with pytest.raises(RefundDateError, match="9001"):
+        import_list(club, kind, REFUNDED)
+
+    import_list(club, kind, REFUNDED, refund_dates={"9001": date(2027, 10, 20)})
     assert club.figures(2026) == before
     assert "HelloAsso" not in club.figures(2027)
 

@@ -41,20 +41,23 @@ class Dinner(Club):
         )
         self.event_id = app.events.create_event(event)
 
-    def import_files(self, files: str, *orders: SampleOrder) -> None:
+    def import_files(self, files: str, *orders: SampleOrder, refunded_on: date | None = None) -> None:
         """Import one file for each letter of ``files``, in order.
 
         ``t`` is the list of tickets and ``p`` the list of payments. ``T`` and ``P`` are the same lists, with the
         orders marked as refunded.
         """
+        answers = PaymentAnswers(refund_dates={str(order.reference): refunded_on for order in orders if refunded_on})
         for file in files:
             listed = [order._replace(status="Remboursé" if file.isupper() else "") for order in orders]
             if file in "pP":
-                self.bank.import_file(build_payments_list(*listed).replace("Adhésion".encode(), b"Billetterie"))
+                content = build_payments_list(*listed).replace("Adhésion".encode(), b"Billetterie")
+                self.bank.import_file(content, payments=answers)
                 self.accept_proposals()
             else:
                 lines = [line for order in listed for line in build_tickets(order)]
-                self.app.tickets.import_participants(build_list_import(self.event_id, HELLOASSO, *lines))
+                command = build_list_import(self.event_id, HELLOASSO, *lines, payments=answers)
+                self.app.tickets.import_participants(command)
 
     def list_paid(self) -> list[Decimal]:
         return [row.paid for row in self.app.events.registrations(self.event_id)]
@@ -154,7 +157,10 @@ def test_first_payments_list_does_not_name_an_erased_guest(dinner: Dinner) -> No
 def test_refund_imported_a_year_later_leaves_the_year_of_its_tickets_as_it_was(dinner: Dinner, files: str) -> None:
     dinner.import_files("tp", COUPLE)
     dinner.go_to(2027, 10, 1)
-    dinner.import_files(files, COUPLE)
+    with pytest.raises(RefundDateError, match="exercice"):
+        dinner.import_files(files, COUPLE)
+
+    dinner.import_files(files, COUPLE, refunded_on=date(2027, 10, 1))
     assert (dinner.figures(2026), dinner.figures(2027)) == ({"HelloAsso": 50, "Événements": 50}, {"Événements": -50})
 
 

@@ -45,3 +45,11 @@ def test_instalments_and_their_refund_are_imported_without_the_bank(run: Run, fi
     assert '--refunded-on "9001=' in import_list(run, file, refunded, "--dry-run")
     assert "10/09/2026" in import_list(run, file, refunded, "--refunded-on", "9001=08/09/2026")
     assert "15/10/2026" in import_list(run, file, refunded, "--refunded-on", "9001=15/10/2026")
+
+
+def test_orders_are_not_counted_as_paid_without_an_answer_on_instalments(run: Run, file: Path) -> None:
+    assert "--no-instalments" in import_list(run, file, build_members_list(ORDER))
+    assert "120" not in run("--db", file, "payments", "list").out
+
+    import_list(run, file, build_members_list(ORDER), "--no-instalments")
+    assert "120" in run("--db", file, "payments", "list").out

@@ -111,8 +111,9 @@ def build_payments_list(*orders: SampleOrder) -> bytes:
 
 def answer_truthfully(orders: Sequence[SampleOrder], exported_on: date) -> PaymentAnswers:
     """Return what the treasurer knows of some orders, and their lists do not say."""
+    refunded = [order for order in orders if order.refunded_on or order.status == "Remboursé"]
     return PaymentAnswers(
-        refund_dates={str(order.reference): order.refunded_on for order in orders if order.refunded_on},
+        refund_dates={str(order.reference): order.refunded_on or exported_on for order in refunded},
         has_instalments=any(order.instalments for order in orders),
         exported_on=exported_on,
     )

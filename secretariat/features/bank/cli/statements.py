@@ -10,7 +10,12 @@ from secretariat.cli.arguments import parse_financial_year_argument
 from secretariat.cli.column_option import add_encoding_option, add_map_option, parse_map_option
 from secretariat.cli.command_context import CommandContext, CommandFailedError, add_command, add_command_group
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
-from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
+from secretariat.cli.payment_options import (
+    add_payment_options,
+    iter_payment_notes,
+    naming_refund_option,
+    parse_payment_options,
+)
 from secretariat.core.errors import NotFoundError, SecretariatError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
@@ -95,8 +100,8 @@ def import_statements(context: CommandContext, arguments: Namespace) -> None:
             columns = {}
             if pointed_columns:
                 columns = build_columns_answer(bank.propose_columns(Path(source)), pointed_columns)
-            results.append(
-                bank.import_file(
+            with naming_refund_option():
+                result = bank.import_file(
                     Path(source),
                     answers=answers | columns,
                     account_id=account_id,
@@ -105,7 +110,7 @@ def import_statements(context: CommandContext, arguments: Namespace) -> None:
                     dry_run=arguments.dry_run,
                     progress=ConsoleProgress(),
                 )
-            )
+            results.append(result)
         except UnansweredImportQuestionError as unanswered:
             has_failed = True
             _echo_question(Path(source).name, unanswered)

@@ -105,7 +105,6 @@ def load_known_dues(session: Session, today: date, named_year: int | None) -> Kn
         activity_names=load_activity_names(session),
         rate_amounts={rate.name: rate.amount for rate in load_rates(session, period.starts_on)},
         activity_amounts={activity.name: activity.amount for activity in load_activities(session, period.year)},
-        bracket_rates=[rate_names[id_] for id_ in sorted(SeasonPrices(session, terms).bracket_rate_ids)],
         find_category=build_category_finder(session),
         default_headcount_date=load_default_headcount_date(session, today),
         # A list that is for no season in particular tells of today.

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_today
+from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import OrderList
 from secretariat.importing.payment_questions import get_payment_inquiry
 
@@ -19,11 +19,23 @@ class RefundDates:
 
     def __init__(self, unit: WriteUnit) -> None:
         self._session = unit.session
-        self._inquiry = get_payment_inquiry(load_today(unit))
+        self._today = load_today(unit)
+        self._inquiry = get_payment_inquiry(self._today)
 
     def ask(self, reference: str, name: str, amount: Decimal, paid_on: date) -> date:
         """Return the date of a refund of an order. Ask before the list itself is saved."""
-        return self._inquiry.date_refund(reference or name, name, amount, paid_on, self._valid_days.get(reference))
+        valid_on = self._valid_days.get(reference)
+        earliest_on = max(filter(None, (paid_on, valid_on, self._open_on)))
+        spans_years = earliest_on < self._year_starts_on
+        return self._inquiry.date_refund(reference or name, name, amount, paid_on, valid_on, spans_years=spans_years)
+
+    @cached_property
+    def _open_on(self) -> date | None:
+        return load_first_unlocked_date(self._session)
+
+    @cached_property
+    def _year_starts_on(self) -> date:
+        return load_financial_years(self._session).find_start(self._today)
 
     @cached_property
     def _valid_days(self) -> dict[str, date]:

@@ -18,7 +18,12 @@ from secretariat.cli.column_option import (
 )
 from secretariat.cli.command_context import CommandContext, CommandFailedError, DoneInPartError, add_command
 from secretariat.cli.console import echo, echo_error, echo_json, echo_table
-from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
+from secretariat.cli.payment_options import (
+    add_payment_options,
+    iter_payment_notes,
+    naming_refund_option,
+    parse_payment_options,
+)
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_money, join_details
@@ -63,6 +68,7 @@ def add_import_command(events: Subparsers) -> None:
     parser.add_argument("--again", action="store_true", help=_("also import the payments that seem to be recorded"))
 
 
+@naming_refund_option()
 def import_participants(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Register an event's participants from a file or text.
 

@@ -30,7 +30,7 @@ from secretariat.features.member_import.ui.form_questions import ImportFormQuest
 from secretariat.features.member_import.ui.line_panel import ImportLinePanel, is_already_chosen
 from secretariat.features.member_import.ui.owing_question import ImportOwingQuestion
 from secretariat.features.member_import.ui.proposal_list import ImportProposalList
-from secretariat.features.member_import.ui.rate_questions import ImportRateQuestions
+from secretariat.features.member_import.ui.rate_questions import ImportDefaultRate, ImportRateQuestions
 from secretariat.features.member_import.ui.review_table import (
     NON_MEMBER_CHIP,
     ImportReviewRow,
@@ -120,6 +120,8 @@ class ImportReviewStep(QWidget):
         self.figures = FigureCard(scrolls=False)
         self.columns = ImportActivityColumns()
         self.rates = ImportRateQuestions()
+        self.default_rate = ImportDefaultRate()
+        self.default_rate.changed.connect(self.answers_changed)
         self.proposals = ImportProposalList()
         self.season = ImportSeasonQuestions()
         self.season.changed.connect(self.answers_changed)
@@ -158,6 +160,7 @@ class ImportReviewStep(QWidget):
             self.values,
             self.proposals,
             self.rates,
+            self.default_rate,
             self.deposits,
             self.form_questions,
             self.question,
@@ -260,6 +263,7 @@ class ImportReviewStep(QWidget):
             self.figures,
             self.values,
             self.rates,
+            self.default_rate,
             self.form_questions,
             self.question,
             self.payments,
@@ -304,6 +308,7 @@ class ImportReviewStep(QWidget):
         self.form_questions.show_questions(report.form_questions)
         self.deposits.show_questions(report.season.deposit_questions)
         self.rates.show_questions(report, source)
+        self.default_rate.show_question(report.default_rate_question)
 
         shared_amounts = [amount for amount in report.left_out if amount.shared_reason]
         notes = [*report.notes, *format_left_out(shared_amounts, report.currency)]
@@ -379,7 +384,9 @@ class ImportReviewStep(QWidget):
     def answers(self) -> ImportAnswers:
         """Return the answers about the whole list, with the date of undated payments if it is valid."""
         return ImportAnswers(
+            is_from_user=True,
             rates=self.rates.answers(),
+            default_rate=self.default_rate.choice.answer.value(),
             proposals=self.proposals.answers(),
             paid_on=self.question.paid_on.value(),
             values=self.values.answers(),
@@ -398,6 +405,7 @@ class ImportReviewStep(QWidget):
         """Forget the answers about the previous file."""
         self.values.set_questions(())
         self.rates.forget()
+        self.default_rate.show_question(None)
         self.payments.forget()
         self.season.forget()
         self.deposits.show_questions(())

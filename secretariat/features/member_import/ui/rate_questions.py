@@ -12,11 +12,12 @@ from secretariat.core.money import get_currency
 from secretariat.features.member_import.amount_cells import split_priced_name
 from secretariat.features.member_import.commands import MemberImportSource
 from secretariat.features.member_import.rows import (
+    DefaultRateQuestion,
     ImportReport,
     RateAnswer,
     RateQuestion,
 )
-from secretariat.features.member_import.ui.question_rows import QuestionRowsPanel
+from secretariat.features.member_import.ui.question_rows import ImportChoiceRow, QuestionRowsPanel
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import (
     label,
@@ -24,6 +25,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _NEW_RATE = ""  # the choice « Nouveau tarif », among the names of the existing ones
@@ -192,3 +194,34 @@ class ImportRateQuestions(QuestionRowsPanel):
                     )
                 return _("Enter the amount of the rate “{name}”, or choose one of your rates.", name=rate_row.name)
         return ""
+
+
+class ImportDefaultRate(Panel):
+    """The question of the rate of the new members for whom the list gives none. It proposes no answer."""
+
+    changed = Signal()
+
+    def __init__(self) -> None:
+        super().__init__("soft", margins=(14, 6, 14, 6), spacing=0)
+        self.choice = ImportChoiceRow(_("Rate"))
+        hint = label(_("If their rates differ, add a column “Rate” to your file."), "small", wrap=True)
+        self.add(self.choice, hint)
+        self.choice.answer.currentIndexChanged.connect(self.changed)
+        self.hide()
+
+    def show_question(self, question: DefaultRateQuestion | None) -> None:
+        """Show the question, or hide the panel. The answer stays while it is one of the choices."""
+        names = question.choices if question else ()
+        chosen = self.choice.answer.value()
+        with QSignalBlocker(self.choice.answer):
+            self.choice.answer.set_options([(None, _("Choose…")), *((name, name) for name in names)])
+            self.choice.answer.set_value(chosen if chosen in names else None)
+        self.choice.ask(question.text if question else "")
+        self.setVisible(question is not None)
+
+    def focus_problem(self) -> str:
+        """Focus the question if it waits for an answer, and return what to do; empty otherwise."""
+        if self.isHidden() or self.choice.answer.value() is not None:
+            return ""
+        self.choice.answer.setFocus()
+        return _("Choose the rate of the new members.")

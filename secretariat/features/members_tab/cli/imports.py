@@ -14,7 +14,12 @@ from secretariat.cli.arguments import parse_year_argument
 from secretariat.cli.column_option import add_encoding_option, add_figure_option, parse_map_option
 from secretariat.cli.command_context import CommandContext, DoneInPartError, add_command
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
-from secretariat.cli.payment_options import add_payment_options, iter_payment_notes, parse_payment_options
+from secretariat.cli.payment_options import (
+    add_payment_options,
+    iter_payment_notes,
+    naming_refund_option,
+    parse_payment_options,
+)
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_number, format_short_date
@@ -25,7 +30,9 @@ from secretariat.features.member_import.errors import (
     NotMemberListError,
     OnlinePaymentsListError,
     TicketListError,
+    UnchosenRateError,
     UndatedPaymentsError,
+    UnknownInstalmentsError,
     UnknownListKindError,
     UnpricedSeasonError,
 )
@@ -69,6 +76,8 @@ def add_import_command(members: Subparsers) -> None:
 
     rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
     import_parser.add_argument("--rate", action="append", default=[], metavar=_("NAME=…"), dest="rates", help=rate_help)
+    default_help = _("the rate of the new members for whom the list gives none")
+    import_parser.add_argument("--default-rate", metavar=_("NAME"), help=default_help)
     activity_help = _("say what an unknown activity is: Piano=150 creates it, Singing=Choir uses an existing one")
     import_parser.add_argument(
         "--activity", action="append", default=[], metavar=_("NAME=…"), dest="activities", help=activity_help
@@ -153,6 +162,11 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
     except UnknownListKindError as error:
         message = N_("{refusal} Add --kind payments or --kind enrolments.")
         raise UnknownListKindError(message, refusal=error) from error
+    except UnchosenRateError as error:
+        message = N_("{refusal} Add --default-rate with one of: {choices}.")
+        raise UnchosenRateError(message, refusal=error, choices=error.values["choices"]) from error
+    except UnknownInstalmentsError as error:
+        raise UnknownInstalmentsError(N_("{refusal} Add --instalments or --no-instalments."), refusal=error) from error
     except UnpricedSeasonError as error:
         message = N_("What were the {season} rates ({names})? Add --rate NAME=AMOUNT for each. Nothing was imported.")
         raise UnpricedSeasonError(message, **error.values) from error
@@ -225,6 +239,7 @@ def _accept_prices(questions: Sequence[RateQuestion]) -> dict[str, RateAnswer]:
     }
 
 
+@naming_refund_option()
 def import_members(context: CommandContext, arguments: Namespace) -> None:
     """Import members from a spreadsheet or vCard file and print a report of the changes.
 
@@ -289,6 +304,9 @@ def _echo_import_problems(report: ImportReport, answers: ImportAnswers) -> None:
     for question in report.value_questions:
         if question.key not in answers.values:
             echo_error(_format_value_question(question))
+    if (unrated := report.default_rate_question) and unrated.answer is None:
+        message = _("{refusal} Add --default-rate with one of: {choices}.")
+        echo_error(message.format(refusal=unrated.text, choices=", ".join(unrated.choices)))
     if report.is_kind_open:
         echo_error(_("This file seems to list payments. Add --kind payments or --kind enrolments."))
     for question_text in format_open_figures(report.figure_columns, report.currency):
@@ -378,7 +396,9 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
 
     paid_on = parse_date(arguments.paid_on, DateTense.PAST, app.today) if arguments.paid_on else None
     return ImportAnswers(
+        is_from_user=True,
         rates=_parse_price_options(app, arguments.rates),
+        default_rate=arguments.default_rate,
         activities=activities,
         year=arguments.year,
         proposals={f"{kind}:{line}": False for line in arguments.no_family for kind in ("family", "guardian", "split")},

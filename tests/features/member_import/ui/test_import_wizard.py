@@ -972,6 +972,7 @@ def test_a_list_of_instalments_counts_and_shows_payments(qtbot, window, club_con
 def test_a_list_without_payments_asks_who_still_owes(qtbot: QtBot, window: QWidget, club_context: UiContext) -> None:
     wizard = _open_wizard(qtbot, window, club_context, PAHEKO_MEMBERS)
     review = wizard.review_step
+    review.default_rate.choice.answer.set_value("Adulte")
     assert _read_totals(wizard) == "62 adhérents · 4 960,00 € demandés · 0,00 € reçus"
     wizard.next.click()
     assert "doit encore" in wizard.problem.text.text()
@@ -984,9 +985,9 @@ def test_a_list_without_payments_asks_who_still_owes(qtbot: QtBot, window: QWidg
     # The ticks outlive closing the dialog.
     wizard.reject()
     wizard = _open_wizard(qtbot, window, club_context, PAHEKO_MEMBERS)
-    QCoreApplication.processEvents()
-    wizard.review_step.switch.click()
+    wizard.review_step.default_rate.choice.answer.set_value("Adulte")
     assert _read_totals(wizard) == "62 adhérents · 80,00 € demandés · 0,00 € reçus"
+    wizard.review_step.switch.click()
     assert wizard.review_step.view.isVisible()
     wizard.next.click()
     club_context.runner.wait_idle()
@@ -1041,6 +1042,7 @@ def test_amount_that_may_be_due_or_paid_waits_for_an_answer(
     for _choice in ("due", "paid"):
         QTest.keyClick(wizard.review_step.figures.choosers[2], Qt.Key.Key_Down)
     context.runner.wait_idle()
+    wizard.review_step.default_rate.choice.answer.set_value("Normal")
     wizard.next.click()
     context.runner.wait_idle()
     assert [payment.amount for payment in club.dues.payments()] == [40]
@@ -1063,6 +1065,7 @@ def test_list_that_seems_to_hold_payments_waits_for_its_kind(
     wizard.review_step.season.kind.answer.set_value("payments")
     context.runner.wait_idle()
     assert wizard.review_step.season.kind.answer.currentText() == "Paiements 2026-2027"
+    wizard.review_step.default_rate.choice.answer.set_value("Normal")
     wizard.next.click()
     context.runner.wait_idle()
     assert [payment.amount for payment in club.dues.payments()] == [10]
@@ -1146,3 +1149,27 @@ def test_choosing_an_encoding_in_the_preview_reads_the_list_again(
         assert [line.name for line in wizard.review_step.report.lines] == [name]
         assert field.isVisible()
     wizard.reject()
+
+
+def test_a_list_without_rates_asks_for_that_of_its_newcomers(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    app = context.opened
+    for name, amount in (("Adulte", 60), ("Enfant", 40)):
+        app.dues.add_rate(Rate(name=name, amount=Decimal(amount)), None)
+    rows = (("Nom", "Prénom", "Statut"), ("Roy", "Anne", ""), ("Sol", "Tom", ""), ("Blin", "Luc", "Démissionnaire"))
+    wizard = _open_wizard(qtbot, window, context, csv_file(tmp_path / "liste.csv", rows))
+
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert wizard.isVisible()
+    question = wizard.review_step.default_rate.choice
+    assert "2 nouveaux" in question.text.text()
+    assert_accessible(wizard)
+    assert_no_cut_text(wizard)
+
+    question.answer.set_value("Enfant")
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert not wizard.isVisible()
+    assert [row.category for row in app.overview.rows() if "Blin" not in row.name] == ["Enfant", "Enfant"]

@@ -157,3 +157,18 @@ def test_a_list_of_payments_given_as_members_is_imported_with_the_date_of_its_re
 
     qtbot.waitUntil(is_imported)
     assert [line.booked_on for line in desk.club.bank.lines() if line.amount < 0] == [date(2026, 12, 2)]
+
+
+def test_no_date_is_proposed_for_a_refund_that_may_precede_a_closing(desk: Desk) -> None:
+    desk.club.import_members(ORDER)
+    desk.club.go_to(2027, 10, 20)
+    wizard = desk.open(build_members_list(REFUNDED))
+    card = wizard.review_step.payments
+    assert card.refund_dates["9001"].value() is None
+    assert card.focus_problem()
+
+    card.refund_dates["9001"].set_value(date(2026, 12, 2))
+    desk.wait()
+    wizard.next.click()
+    desk.wait()
+    assert desk.club.figures(2026) == {}

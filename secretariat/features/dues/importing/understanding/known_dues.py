@@ -93,7 +93,6 @@ class KnownDues(Struct, frozen=True, kw_only=True):
     activity_names: Mapping[int, str]
     rate_amounts: Mapping[str, Decimal]
     activity_amounts: Mapping[str, Decimal]
-    bracket_rates: Collection[str]
     find_category: Callable[[str], tuple[int, str]]
     default_headcount_date: date
     later_choices: Mapping[int, SeasonChoice]

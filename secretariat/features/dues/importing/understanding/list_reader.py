@@ -125,10 +125,6 @@ class DuesListReader:
         return self.context.known.default_headcount_date
 
     @property
-    def bracket_rates(self) -> Collection[str]:
-        return self.context.known.bracket_rates
-
-    @property
     def later_enrolled_ids(self) -> Collection[int]:
         return self.context.known.later_choices.keys()
 
