@@ -13,6 +13,12 @@ from secretariat.db.change_journal import journal_change, journal_entry, unpack_
 from secretariat.db.id_chunks import chunk_ids
 
 Values = Mapping[str, Any]
+_IS_DELETION = journal_change.c.operation.in_(("delete", "block")) & journal_change.c.before.is_not(None)
+
+
+def load_tables_with_deletions(session: Session) -> set[str]:
+    """Load the names of the only tables for which :func:`load_deleted_rows` may find rows."""
+    return set(session.scalars(select(journal_change.c.table_name).where(_IS_DELETION).distinct()))
 
 
 def load_deleted_rows(session: Session, table: Table) -> dict[int, tuple[Values, datetime]]:
@@ -22,7 +28,7 @@ def load_deleted_rows(session: Session, table: Table) -> dict[int, tuple[Values,
     query = (
         select(change.first_id, change.operation, change.before, journal_entry.c.at)
         .join(journal_entry, journal_entry.c.id == change.entry_id)
-        .where(change.table_name == table.name, change.operation.in_(("delete", "block")), change.before.is_not(None))
+        .where(change.table_name == table.name, _IS_DELETION)
         .order_by(change.id)
     )
 

@@ -13,6 +13,8 @@ from secretariat.db.model_base import Record
 
 F = TypeVar("F", bound=Callable[..., Any])
 _KEY = "remembered_reads"
+IN_BATCH = "in_batch"
+"""The key of ``Session.info`` that is true within ``WriteUnit.batch``."""
 
 
 def remember_reads(session: Session) -> None:
@@ -41,13 +43,13 @@ def read_once(*models: type[Record]) -> Callable[[F], F]:
             if reads is None:
                 return load(session, *arguments)
 
-            if session.autoflush:  # Pending changes make the result out of date.
+            if session.autoflush and not session.info.get(IN_BATCH):  # Pending changes make the result out of date.
                 session.flush()
             key = (load, arguments)
             if key not in reads:
                 reads[key] = (tables, load(session, *arguments))
             _tables, result = reads[key]
-            return copy(result) if isinstance(result, list) else result
+            return copy(result) if isinstance(result, list | dict) else result
 
         return cast(F, load_once)
 

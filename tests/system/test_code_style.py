@@ -13,7 +13,7 @@ from tests.helpers.project_files import read_project_files
 
 READER_NAME = re.compile(r"_?(find|load|ask)(_|$)")
 WRITING_CALL = re.compile(
-    r"(unit|session)\.(add|add_all|save|edit|delete|touch|label|take_number|insert_\w+|notices\.\w+)$|store\.write\w*$"
+    r"(unit|session)\.(add|add_\w+|defer|save|edit|delete|touch|label|take_number|insert_\w+|notices\.\w+)$|store\.write\w*$"
 )
 
 
