@@ -222,14 +222,13 @@ def _resplit_after_correction(unit: WriteUnit) -> None:
         return
 
     adjustment_ids = unit.find_changed_rows(ReceivableAdjustment, "amount")
-    adjustments = [unit.session.get(ReceivableAdjustment, id_) for id_ in adjustment_ids]
-    days = [adjustment.noted_on for adjustment in adjustments if adjustment and not adjustment.is_replacement]
+    adjustments = unit.load_existing(ReceivableAdjustment, adjustment_ids)
+    days = [adjustment.noted_on for adjustment in adjustments if not adjustment.is_replacement]
 
     party_ids = set[int]()
-    for payment_id, (before, _after) in unit.find_changed_rows(Payment, "cancelled_on").items():
-        payment = unit.session.get(Transaction, payment_id)
-        if not isinstance(payment, Payment):
-            continue
+    changed = unit.find_changed_rows(Payment, "cancelled_on")
+    for payment in unit.load_existing(Payment, changed):
+        before, _after = changed[payment.id]
         if not before:
             return  # a new payment keeps the split that its form showed
         if payment.ending is None and payment.party_id is not None:

@@ -17,9 +17,6 @@ from secretariat.core.i18n import N_
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.structs import Struct
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import (
-    load_association,
-)
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.invoices.commands import IssueInvoices, SaveDebtor
@@ -36,9 +33,6 @@ from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.invoices.rules import (
     combine_debts,
     find_order_reference,
-)
-from secretariat.features.ledger.invoicing import (
-    take_invoice_number,
 )
 from secretariat.features.ledger.models import (
     Invoice,
@@ -71,7 +65,7 @@ class BilledRecords(Struct, frozen=True, kw_only=True):
 
 
 def load_billed_records(session: Session, debts: Sequence[InvoicedDebt]) -> BilledRecords:
-    """Load in a few statements what ``issue_invoice`` needs for all these debts."""
+    """Load in a few statements what ``draft_invoice`` needs for all these debts."""
     ids = [debt.id for debt in debts]
     party_ids = {debt.party_id for debt in debts}
     invoices = defaultdict(list)
@@ -117,8 +111,7 @@ def check_seller(association: AssociationDetail, taxation: Taxation) -> None:
         raise CannotInvoiceError(N_("An invoice with tax must show the SIRET or RIDET. Enter it in the settings."))
 
 
-def issue_invoice(
-    unit: WriteUnit,
+def draft_invoice(
     command: IssueInvoices,
     association: AssociationDetail,
     debts: Sequence[InvoicedDebt],
@@ -126,8 +119,8 @@ def issue_invoice(
     reader: MemberAddressee | None,
     records: BilledRecords,
     today: date,
-) -> Invoice:
-    """Issue one invoice for a due, a sale, or the places of one debtor at one event.
+) -> tuple[Invoice, list[InvoiceItem]]:
+    """Build, for ``add_invoices``, the invoice of a due, a sale, or the places of one debtor at one event.
 
     Raises ``CannotInvoiceError`` if nothing is owed or the debtor's address is missing, and ``ValidationError`` if the
     tax does not fit.
@@ -178,9 +171,7 @@ def issue_invoice(
         order_reference = find_order_reference(debts, earlier)
 
     invoice = Invoice(
-        number=take_invoice_number(unit, "FAC", today),
         party_id=party.id,
-        issued_on=today,
         due_on=max(due_dates),
         taxation=command.taxation,
         net=sum(nets, ZERO),
@@ -188,12 +179,8 @@ def issue_invoice(
         order_reference=order_reference,
         particulars=particulars,
     )
-    invoice.copy_look(load_association(unit.session))
-    unit.add(invoice)
 
     # A due is one item whatever its lines, whereas each place or sale has one line.
     item_nets = [invoice.net] if due else nets
-    for part, net in zip(debts, item_nets, strict=True):
-        unit.add(InvoiceItem(invoice_id=invoice.id, receivable_id=part.id, net=net, tax=part.amount - net))
-        unit.touch(records.receivables[part.id])  # prevents undoing earlier changes to the debt
-    return invoice
+    parts = zip(debts, item_nets, strict=True)
+    return invoice, [InvoiceItem(receivable_id=part.id, net=net, tax=part.amount - net) for part, net in parts]

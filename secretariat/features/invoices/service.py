@@ -27,7 +27,7 @@ from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, LowerInvoice
 from secretariat.features.invoices.crediting import end_debt, load_active_invoice, lower_invoice
 from secretariat.features.invoices.documents import CREDIT_NOTES_KEY, InvoiceLetters
-from secretariat.features.invoices.issuing import check_seller, issue_invoice, load_billed_records, save_debtor
+from secretariat.features.invoices.issuing import check_seller, draft_invoice, load_billed_records, save_debtor
 from secretariat.features.invoices.queries import (
     add_non_members,
     load_debts,
@@ -43,6 +43,7 @@ from secretariat.features.invoices.rules import (
 from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, get_template
 from secretariat.features.ledger.invoicing import (
     INVOICES_COUNTER,
+    add_invoices,
     issue_credit_note,
 )
 from secretariat.features.ledger.models import (
@@ -132,13 +133,19 @@ class InvoicesService(LetterServiceBase):
             party_ids = {debt.party_id for debt in debts if debt.party_id is not None}
             people = load_addressees(session, today, DUES_RECIPIENT_ROLES, party_ids, with_non_members=True)
             records = load_billed_records(session, debts)
-            invoices = []
+            drafts = []
             for group in group_by_invoice(debts):
                 first = group[0]
                 reader = None if first.party_id is None else people.get(first.party_id)
                 due = dues.get(first.id)
-                invoices.append(issue_invoice(unit, command, association, group, due, reader, records, today))
+                drafts.append(draft_invoice(command, association, group, due, reader, records, today))
 
+            add_invoices(unit, "FAC", dict(drafts))
+            with unit.batch():
+                for debt in debts:
+                    unit.touch(records.receivables[debt.id])  # prevents undoing earlier changes to the debt
+
+            invoices = [invoice for invoice, _items in drafts]
             if len(invoices) == 1:
                 unit.label(N_("Invoice {number} issued to {name}"), number=invoices[0].number, name=debts[0].name)
             elif invoices:

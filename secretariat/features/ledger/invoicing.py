@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -43,15 +42,19 @@ def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 
     Raises ``NothingToUndoError`` if none of them is active, or if the user refuses.
     """
-    active_ids = [row.id for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active]
-    if not active_ids:
+    rows = {row.id: row for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active}
+    if not rows:
         raise NothingToUndoError(N_("This invoice was already cancelled."))
-    if not _ask_to_credit(unit, active_ids, {}):
+    if not _ask_to_credit(unit, list(rows), {}):
         raise NothingToUndoError(N_("No invoice was cancelled."))
 
-    reason = _("Issued by mistake")
-    notes = [issue_credit_note(unit, unit.load(Invoice, id_), reason, is_confirmed=True).number for id_ in active_ids]
-    unit.label(N_("Invoicing, by the credit note {notes}"), notes=_format_number_range(notes))
+    notes = {}
+    for id_, invoice in unit.get_all(Invoice, rows).items():
+        note = _start_credit_note(rows[id_], _("Issued by mistake"))
+        notes[note] = _fill_credit_note(note, invoice, rows[id_], rows[id_].shares)
+    add_invoices(unit, "AV", notes)
+    numbers = [note.number for note in notes]
+    unit.label(N_("Invoicing, by the credit note {notes}"), notes=_format_number_range(numbers))
 
 
 def _format_number_range(numbers: Sequence[str]) -> str:
@@ -163,6 +166,16 @@ def issue_credit_note(
         parts = zip(row.shares, totals, strict=True)
         shares = tuple(_take_from_share(row, share, total, currency) for share, total in parts if total)
 
+    note = note or _start_credit_note(row, reason)
+    add_invoices(unit, "AV", {note: _fill_credit_note(note, invoice, row, shares)})
+    unit.session.info.setdefault(_PARTIAL_NOTES_KEY, []).append(note.id)
+    return note
+
+
+def _fill_credit_note(
+    note: Invoice, invoice: Invoice, row: InvoiceRow, shares: tuple[InvoiceShare, ...]
+) -> list[InvoiceItem]:
+    """Make a credit note take some shares off an invoice, and return its items, which are not saved yet."""
     is_partial = shares != row.shares
     if is_partial:
         lines = [(share.text, share.net) for share in shares]
@@ -170,18 +183,12 @@ def issue_credit_note(
         deductions = [(_("Credit note {number}", number=earlier.number), -earlier.net) for earlier in row.lowered_by]
         lines = [*row.lines, *deductions]
 
-    note = note or _start_credit_note(unit, invoice, reason)
     note.cancels_id = None if is_partial else invoice.id
     note.lowers_id = invoice.id if is_partial else None
     note.net = sum((share.net for share in shares), ZERO)
     note.tax = sum((share.tax for share in shares), ZERO)
     note.particulars = invoice.particulars | {"lines": [[text, str(net)] for text, net in lines]}
-    unit.add(note)
-    unit.session.info.setdefault(_PARTIAL_NOTES_KEY, []).append(note.id)
-
-    for share in shares:
-        unit.add(InvoiceItem(invoice_id=note.id, receivable_id=share.receivable_id, net=share.net, tax=share.tax))
-    return note
+    return [InvoiceItem(receivable_id=share.receivable_id, net=share.net, tax=share.tax) for share in shares]
 
 
 def _select_own_partial_notes(unit: WriteUnit) -> Select[Any]:
@@ -209,19 +216,13 @@ def _take_from_share(invoice: InvoiceRow, share: InvoiceShare, total: Decimal, c
     return share._replace(net=net, tax=total - net)
 
 
-def _start_credit_note(unit: WriteUnit, invoice: Invoice, reason: str) -> Invoice:
-    today = load_today(unit)
-    note = Invoice(
-        number=take_invoice_number(unit, "AV", today),
+def _start_credit_note(invoice: InvoiceRow, reason: str) -> Invoice:
+    return Invoice(
         party_id=invoice.party_id,
-        issued_on=today,
-        due_on=today,
         taxation=invoice.taxation,
         order_reference=collapse_spaces(invoice.order_reference),
         reason=reason,
     )
-    note.copy_look(load_association(unit.session))
-    return note
 
 
 def confirm_credit_notes(unit: WriteUnit) -> None:
@@ -330,7 +331,24 @@ def _describe_credit_notes(count: int, total: str, *, is_saved_anyway: bool) -> 
     )
 
 
-def take_invoice_number(unit: WriteUnit, series: str, today: date) -> str:
-    """Take the year's next number in a series: ``FAC`` for invoices, ``AV`` for credit notes."""
-    yearly_series = f"{series}-{today.year}"
-    return format_serial_number(yearly_series, unit.take_number(yearly_series))
+def add_invoices(unit: WriteUnit, series: str, items_by_invoice: Mapping[Invoice, Sequence[InvoiceItem]]) -> None:
+    """Save invoices with their items. New ones get today's date and the year's next numbers in a series.
+
+    The series is ``FAC`` for invoices, and ``AV`` for credit notes.
+    """
+    if new := [invoice for invoice in items_by_invoice if invoice.id is None]:
+        today = load_today(unit)
+        association = load_association(unit.session)
+        yearly_series = f"{series}-{today.year}"
+        for rank, invoice in enumerate(new, start=unit.take_number(yearly_series, len(new))):
+            invoice.number = format_serial_number(yearly_series, rank)
+            invoice.issued_on = today
+            invoice.due_on = invoice.due_on or today
+            invoice.copy_look(association)
+        unit.add_all(new)
+
+    with unit.batch():
+        for invoice, items in items_by_invoice.items():
+            for item in items:
+                item.invoice_id = invoice.id
+                unit.add_later(item)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
 from itertools import count
@@ -10,6 +10,7 @@ from typing import TypeVar
 
 from sqlalchemy import select
 
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.ledger.commands import SplitDraft
@@ -67,6 +68,13 @@ def add_transaction(unit: WriteUnit, transaction: T, splits: Iterable[SplitDraft
     return transaction
 
 
+def add_transactions(unit: WriteUnit, splits_by_transaction: Mapping[T, Collection[SplitDraft]]) -> None:
+    """Save new transactions of one class, whose ``booked_on`` is set, with their splits."""
+    unit.add_all(list(splits_by_transaction))
+    with unit.batch():
+        _touch_receivables(unit, _add_splits(unit, splits_by_transaction))
+
+
 def take_payment_number(unit: WriteUnit, paid_on: date) -> str:
     """Take the next number of a payment's year, which blocks other workstations until the action commits."""
     series = format_payment_series(paid_on.year)
@@ -78,37 +86,62 @@ def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[S
 
     Raises ``ValueError`` unless they add up to the transaction's amount.
     """
-    amounts: dict[SplitDraft, Decimal] = {}
-    for draft in splits:
-        destination = draft._replace(amount=ZERO)
-        if draft.amount and not draft.has_destination:  # it is kept as credit
-            destination = SplitDraft(ZERO, get_or_create_credit_id(unit, transaction.payment_id or transaction.id))
-        amounts[destination] = amounts.get(destination, ZERO) + draft.amount
-    if sum(amounts.values(), ZERO) != transaction.amount:
-        raise ValueError("the splits of a transaction must add up to its amount")
+    drafts = list(splits)
 
     # The other side of a transfer stays cleared if its account and amount are unchanged.
     cleared_sides: set[tuple[int | None, Decimal]] = set()
-    if any(destination.account_id for destination in amounts):
+    if any(draft.account_id for draft in drafts):
         query = select(Split.account_id, Split.amount).where(Split.transaction_id == transaction.id, Split.is_cleared)
         cleared_sides = {(row.account_id, row.amount) for row in unit.session.execute(query)}
 
     receivable_ids = _delete_splits(unit, transaction)
-    for destination, amount in amounts.items():
-        if amount:
-            split = Split(
-                transaction_id=transaction.id,
-                amount=amount,
-                receivable_id=destination.receivable_id,
-                category_id=destination.category_id,
-                account_id=destination.account_id,
-                event_id=destination.event_id,
-                activity_id=destination.activity_id,
-                is_cleared=(destination.account_id, amount) in cleared_sides,
-            )
-            unit.add(split)
-            receivable_ids.add(destination.receivable_id)
-    _touch_receivables(unit, receivable_ids)
+    with unit.batch():
+        _touch_receivables(unit, receivable_ids | _add_splits(unit, {transaction: drafts}, cleared_sides))
+
+
+def _add_splits(
+    unit: WriteUnit,
+    drafts_by_transaction: Mapping[T, Collection[SplitDraft]],
+    cleared_sides: Collection[tuple[int | None, Decimal]] = (),
+) -> set[int | None]:
+    """Give splits to transactions that have none, and return the ids of the receivables that they settle."""
+    crediting_ids = [
+        transaction.payment_id or transaction.id
+        for transaction, drafts in drafts_by_transaction.items()
+        if any(map(_is_kept_as_credit, drafts))
+    ]
+    credit_ids = _get_or_create_credit_ids(unit, crediting_ids)
+
+    receivable_ids = set()
+    for transaction, drafts in drafts_by_transaction.items():
+        amounts: dict[SplitDraft, Decimal] = {}
+        for draft in drafts:
+            destination = draft._replace(amount=ZERO)
+            if _is_kept_as_credit(draft):
+                destination = SplitDraft(ZERO, credit_ids[transaction.payment_id or transaction.id])
+            amounts[destination] = amounts.get(destination, ZERO) + draft.amount
+        if sum(amounts.values(), ZERO) != transaction.amount:
+            raise ValueError("the splits of a transaction must add up to its amount")
+
+        for destination, amount in amounts.items():
+            if amount:
+                split = Split(
+                    transaction_id=transaction.id,
+                    amount=amount,
+                    receivable_id=destination.receivable_id,
+                    category_id=destination.category_id,
+                    account_id=destination.account_id,
+                    event_id=destination.event_id,
+                    activity_id=destination.activity_id,
+                    is_cleared=(destination.account_id, amount) in cleared_sides,
+                )
+                unit.add_later(split)
+                receivable_ids.add(destination.receivable_id)
+    return receivable_ids
+
+
+def _is_kept_as_credit(draft: SplitDraft) -> bool:
+    return bool(draft.amount) and not draft.has_destination
 
 
 def delete_transaction(unit: WriteUnit, transaction: Transaction) -> None:
@@ -188,13 +221,13 @@ def build_credit_values(payment_id: int, paid_on: date) -> dict[str, object]:
     }
 
 
-def get_or_create_credit_id(unit: WriteUnit, payment_id: int) -> int:
-    """Return the id of the receivable that holds a payment's credit, which is created when first needed."""
-    if credit_id := unit.session.scalar(select(Credit.id).where(Credit.payment_id == payment_id)):
-        return credit_id
-
-    payment = unit.get(Transaction, payment_id)
-    return unit.add(Credit(**build_credit_values(payment_id, payment.paid_on))).id
+def _get_or_create_credit_ids(unit: WriteUnit, payment_ids: Collection[int]) -> dict[int, int]:
+    """Return by payment id the id of the receivable that holds its credit, which is created when first needed."""
+    credits = load_record_groups(unit.session, Credit.payment_id, payment_ids)
+    payments = unit.get_all(Transaction, [id_ for id_, rows in credits.items() if not rows])
+    new = {id_: Credit(**build_credit_values(id_, payment.paid_on)) for id_, payment in payments.items()}
+    unit.add_all(list(new.values()))
+    return {id_: (rows[0] if rows else new[id_]).id for id_, rows in credits.items()}
 
 
 def reserve_credit(payment: Transaction, since: date, year: int | None = None) -> None:
@@ -206,11 +239,10 @@ def reserve_credit(payment: Transaction, since: date, year: int | None = None) -
 def _delete_splits(unit: WriteUnit, transaction: Transaction) -> set[int | None]:
     """Delete a transaction's splits, and return the ids of the receivables that they settled."""
     splits = unit.session.scalars(select(Split).where(Split.transaction_id == transaction.id)).all()
-    for split in splits:
-        unit.delete(split)
+    unit.delete(*splits)
     return {split.receivable_id for split in splits}
 
 
 def _touch_receivables(unit: WriteUnit, receivable_ids: Collection[int | None]) -> None:
-    for receivable_id in sorted(filter(None, receivable_ids)):
-        unit.touch(unit.get(Receivable, receivable_id))
+    for receivable in unit.get_all(Receivable, sorted(filter(None, receivable_ids))).values():
+        unit.touch(receivable)

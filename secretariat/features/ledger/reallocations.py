@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from sqlalchemy import func, select
 
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import (
@@ -16,9 +17,9 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.mutations import add_transaction, delete_transaction, replace_splits, set_booking_date
+from secretariat.features.ledger.mutations import add_transactions, delete_transaction, replace_splits, set_booking_date
 from secretariat.features.ledger.queries.allocations import Allocation, check_not_refunded, load_allocations
-from secretariat.features.ledger.queries.conditions import is_of_payments, select_splits
+from secretariat.features.ledger.queries.conditions import is_of_payments, original_payment_id, select_splits
 from secretariat.features.ledger.rules.kinds import ZERO
 
 
@@ -45,13 +46,23 @@ def move_amounts(
         replace_splits(unit, payment, [*load_net_splits(unit, payment), *moves])
         return
 
-    on = max(on, _load_last_date(unit, payment))
     change = Reallocation(payment_id=payment_id, paid_on=on, amount=ZERO, is_automatic=is_automatic)
-    add_transaction(unit, change, moves)
+    unit.defer(_add_reallocations, change, (payment, moves))
+
+
+def _add_reallocations(
+    unit: WriteUnit, changes: Mapping[Reallocation, tuple[Transaction, Collection[SplitDraft]]]
+) -> None:
+    last_dates = _load_last_dates(unit, {payment.id for payment, _moves in changes.values()})
+    for change, (payment, _moves) in changes.items():
+        change.booked_on = change.paid_on = max(change.paid_on, last_dates.get(payment.id) or payment.paid_on)
+        if not change.is_automatic:
+            last_dates[payment.id] = change.paid_on
+    add_transactions(unit, {change: moves for change, (_payment, moves) in changes.items()})
 
     # Moves that offset each other leave no split.
-    if unit.session.scalar(select(Split.id).where(Split.transaction_id == change.id).limit(1)) is None:
-        unit.delete(change)
+    splits = load_record_groups(unit.session, Split.transaction_id, [change.id for change in changes])
+    unit.delete(*(change for change in changes if not splits[change.id]))
 
 
 def allocate_anew(unit: WriteUnit, payment: Payment, splits: Collection[SplitDraft], open_on: date) -> None:
@@ -85,6 +96,7 @@ def load_net_splits(unit: WriteUnit, payment: Transaction, sign: int = 1) -> lis
     return [SplitDraft.from_split(split, sign) for split in unit.session.scalars(query)]
 
 
-def _load_last_date(unit: WriteUnit, payment: Transaction) -> date:
-    query = select(func.max(Transaction.booked_on)).where(is_of_payments([payment.id]), ~Transaction.is_automatic)
-    return unit.session.scalar(query) or payment.paid_on
+def _load_last_dates(unit: WriteUnit, payment_ids: Collection[int]) -> dict[int, date | None]:
+    """Load by payment id the date of the last change that a user chose, or else that of the payment."""
+    query = select(original_payment_id(), func.max(Transaction.booked_on)).group_by(original_payment_id())
+    return dict(unit.session.execute(query.where(is_of_payments(payment_ids), ~Transaction.is_automatic)).all())

@@ -19,13 +19,13 @@ from secretariat.features.member_import.understanding.imported_line_draft import
 from secretariat.features.member_import.understanding.member_update import MemberImportUpdate
 from secretariat.features.member_import.understanding.plain_lines import FamilyLines, PersonLines
 from secretariat.features.members.commands import EditMember, NewAddress, NewConsent, NewContact
-from secretariat.features.members.models import Consent, Contact, Membership, Party
+from secretariat.features.members.models import Consent, Contact, Party
 from secretariat.features.members.mutations.bulk_insert import DEFAULTS, insert_member_columns
 from secretariat.features.members.mutations.company_groups import set_parents_by_name
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
 from secretariat.features.members.mutations.contacts import set_roles
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
-from secretariat.features.members.mutations.edit_member import edit_party, load_latest_membership, set_size
+from secretariat.features.members.mutations.edit_member import edit_party, set_size
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
     build_person,
@@ -38,6 +38,7 @@ from secretariat.features.members.mutations.households import group_into_househo
 from secretariat.features.members.mutations.member_numbers import assign_member_numbers
 from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.mutations.party_names import update_party_names
+from secretariat.features.members.queries.members import load_parties_with_membership
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import AddressKind
 from secretariat.features.members.rules.sizes import SizeMeasure
@@ -66,6 +67,7 @@ def save_person_lines(
     for done, update in enumerate(lines.updates):
         progress.update(done, len(lines.updates), _("Updating the members"))
         _apply_member_change(unit, update, groups, territory, today)
+    _change_states(unit, lines.updates, today)
     ids += [update.member.party_id for update in lines.updates]
     set_parents_by_name(unit, ((id_, written.get("parent", "")) for id_, written in zip(ids, values, strict=True)))
 
@@ -197,15 +199,22 @@ def _apply_member_change(
     for measure in SizeMeasure:
         if measure in values:
             set_size(unit, stored.party_id, measure, values[measure], values[measure.date_key])
-    if "state" in values:
-        membership: Membership = load_latest_membership(unit, stored.party_id)
-        change_membership_state(unit, membership, values["state"], values["state_since"], "", _("Import"), today=today)
 
     for contact in change.new_contacts:
         _add_contact(unit, stored.party_id, contact, len(stored.contacts), today)
 
     for row, edits in change.contacts:
         _edit_contact(unit, row.id, row.person_id, edits, today)
+
+
+def _change_states(unit: WriteUnit, updates: Iterable[MemberImportUpdate], today: date) -> None:
+    values_by_party = {update.member.party_id: update.values for update in updates if "state" in update.values}
+    with unit.batch():
+        for party, membership in load_parties_with_membership(unit, list(values_by_party)):
+            values = values_by_party[party.id]
+            change_membership_state(
+                unit, membership, values["state"], values["state_since"], "", _("Import"), today=today
+            )
 
 
 def _edit_contact(unit: WriteUnit, contact_id: int, person_id: int, edits: Mapping[str, Any], today: date) -> None:

@@ -15,7 +15,7 @@ from secretariat.features.member_import.hookspecs import OrderedChoice, Unchange
 from secretariat.features.member_import.imported_value_hashes import ImportedValues
 from secretariat.features.member_import.member_refs import resolve_ref
 from secretariat.features.member_import.rows import Difference
-from secretariat.features.members.mutations.dues_options import set_activities, set_discount, set_first_activities
+from secretariat.features.members.mutations.dues_options import add_activities, set_activities, set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts, load_taken_activities
 from secretariat.features.members.queries.season_members import load_season_members
 from secretariat.features.members.rules.discounts import Discount
@@ -111,8 +111,9 @@ class ListedOptions:
         """Save the changes on the records. ``new_ids`` gives the party ids of the new members."""
         ids = {normalize(name): id_ for id_, name in load_activity_names(unit.session).items()}
         taken = {ref: {ids[normalize(name)] for name in names} for ref, names in self.activities.items()}
-        set_first_activities(unit, {new_ids[ref]: taken[ref] for ref in taken if ref in new_ids})
-        for party_id in sorted(taken.keys() - new_ids.keys()):
-            set_activities(unit, party_id, taken[party_id])
+        add_activities(unit, {new_ids[ref]: taken[ref] for ref in taken if ref in new_ids})
+        with unit.batch():
+            for party_id in sorted(taken.keys() - new_ids.keys()):
+                set_activities(unit, party_id, taken[party_id])
         for ref, discount in self.discounts.items():
             set_discount(unit, resolve_ref(ref, new_ids), discount)

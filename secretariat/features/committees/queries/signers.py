@@ -47,6 +47,7 @@ def load_signer_rows(session: Session, on: date) -> tuple[SignerRow, ...]:
         if row.title and all(on < departure.on for departure in departures.get(row.person_id, ())):
             titles.setdefault(row.person_id, row.title)
 
+    names = dict(session.execute(select(Party.id, Party.name).where(Party.id.in_(titles))).all())
     signers = []
     for person_id, title in titles.items():
         held = [mandate for mandate in mandates if mandate.person_id == person_id]
@@ -54,7 +55,7 @@ def load_signer_rows(session: Session, on: date) -> tuple[SignerRow, ...]:
         signature = signatures.get(person_id)
         digest = signature.digest if signature else None
         signer = SignerRow(
-            name=session.get_one(Party, person_id).name,
+            name=names[person_id],
             title=title,
             person_id=person_id,
             offices=offices,

@@ -71,8 +71,8 @@ def cover_with_held_surpluses(unit: WriteUnit, due_ids: Collection[int]) -> None
 
 def release_held_excess(unit: WriteUnit) -> None:
     """Turn into a surplus what held cheques have beyond the dues that an action lowered, latest cheque first."""
-    lines = [unit.session.get(ReceivableAdjustment, id_) for id_ in unit.list_changed_ids(ReceivableAdjustment)]
-    lowered_ids = {line.receivable_id for line in lines if line is not None and line.amount < 0}
+    lines = unit.load_existing(ReceivableAdjustment, unit.list_changed_ids(ReceivableAdjustment))
+    lowered_ids = {line.receivable_id for line in lines if line.amount < 0}
     if not lowered_ids:
         return
 

@@ -132,7 +132,7 @@ class DepositSlipActions(BaseService):
         Raises like :meth:`record_payment`, and ``PaymentNotEditableError`` once it is deposited.
         """
         with self._store.write(N_("Payment corrected")) as unit:
-            payment = self._lock_editable_payment(unit, command.id, command.version)
+            (payment,) = self._lock_editable_payments(unit, [command.id], command.version)
             check_not_refunded(unit.session, [payment.id])
             delete_reallocations(unit, payment)
             set_booking_date(unit, payment, None)  # its dues are open again
@@ -148,7 +148,7 @@ class DepositSlipActions(BaseService):
         Raises ``PaymentNotEditableError``.
         """
         with self._store.write(N_("Payment cancelled")) as unit:
-            payment = self._lock_editable_payment(unit, payment_id)
+            (payment,) = self._lock_editable_payments(unit, [payment_id])
             unit.label(N_("Payment of {name} removed"), name=get_payer_name(unit, payment))
             reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
 
@@ -183,10 +183,11 @@ class DepositSlipActions(BaseService):
             add_transaction(unit, deposit_slip, splits)
 
             adults = PayingAdults(unit.session)
-            for cheque in cheques:
-                cheque.slip_id = deposit_slip.id
-                if not (cheque.payer_name or cheque.guardian_id):  # a guardian may have been entered since
-                    cheque.guardian_id, cheque.payer_name = adults.identify_payer(cheque.party_id, cheque.paid_on)
+            with unit.batch():
+                for cheque in cheques:
+                    cheque.slip_id = deposit_slip.id
+                    if not (cheque.payer_name or cheque.guardian_id):  # a guardian may have been entered since
+                        cheque.guardian_id, cheque.payer_name = adults.identify_payer(cheque.party_id, cheque.paid_on)
 
             total = format_money(deposit_slip.amount, load_currency(unit.session))
             unit.label(N_("Slip {number} of {total} created"), number=deposit_slip.number, total=total)
@@ -240,18 +241,21 @@ class DepositSlipActions(BaseService):
         if banked_on < load_first_unlocked_date(unit.session):
             raise ValidationError({"banked_on": build_locked_date_error(unit.session)})
 
-    def _lock_editable_payment(self, unit: WriteUnit, payment_id: int, version: int | None = None) -> Payment:
-        """Lock and load a payment, checking that it is neither cancelled nor deposited."""
-        query = select(Payment).where(Payment.id == payment_id).with_for_update()
-        unit.session.execute(query.execution_options(populate_existing=True)).all()
-        payment = unit.load(Payment, payment_id, version)
-        is_matched = unit.session.scalar(select(~deposits.is_undeposited()).where(Payment.id == payment_id))
-        check_payment_editable(unit, payment, is_matched=bool(is_matched))
-        return payment
+    def _lock_editable_payments(
+        self, unit: WriteUnit, payment_ids: Collection[int], version: int | None = None
+    ) -> list[Payment]:
+        """Lock and load payments in order of id, checking that they are neither cancelled nor deposited."""
+        is_chosen = Payment.id.in_(payment_ids)
+        query = select(Payment).where(is_chosen).order_by(Payment.id).with_for_update()
+        payments = list(unit.session.scalars(query.execution_options(populate_existing=True)))
+        matched_ids = set(unit.session.scalars(select(Payment.id).where(is_chosen, ~deposits.is_undeposited())))
+        for payment_id in sorted(payment_ids):
+            check_payment_editable(unit, unit.load(Payment, payment_id, version), is_matched=payment_id in matched_ids)
+        return payments
 
     def _deposit_cheques(self, unit: WriteUnit, payment_ids: Collection[int], on: date) -> list[Payment]:
         """Check and return the cheques deposited on a date, from which the held ones count."""
-        cheques = [self._lock_editable_payment(unit, payment_id) for payment_id in sorted(set(payment_ids))]
+        cheques = self._lock_editable_payments(unit, payment_ids)
         for cheque in cheques:
             _check_can_deposit(unit, cheque, on)
 

@@ -1,5 +1,6 @@
 """Create, reprice and withdraw the dues of enrolments, within a unit of work."""
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
@@ -12,6 +13,8 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import round_half_up
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.id_chunks import iter_id_filters
+from secretariat.db.remembered_reads import remember_reads
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
@@ -62,6 +65,7 @@ _DUES_PER_STEP = 5_000  # inserted between two updates of the progress
 def lock_due_creation(unit: WriteUnit) -> None:
     """Make another workstation wait until this action commits, so that no due is created twice."""
     unit.session.execute(select(Association.id).with_for_update())
+    remember_reads(unit.session)  # the lock keeps the settings from changing
 
 
 def insert_dues(
@@ -84,8 +88,7 @@ def insert_dues(
     }
 
     series = f"COT-{terms.year}"
-    first_number = unit.take_number(series)
-    unit.reserve_numbers(series, first_number + len(dues) - 1)
+    first_number = unit.take_number(series, len(dues))
 
     def build_row(due: PlannedDue, number: int) -> dict[str, object]:
         return {
@@ -237,13 +240,14 @@ def change_price(
     on = announce_change_date(unit, due, on)
     reason = _("Enrolment changed")
     total = compute_new_total(state, change, load_currency(unit.session))
-    credit_active_invoice(unit, due, typed_reason or reason, decrease=state.total - total)
+    if state.is_invoiced:
+        credit_active_invoice(unit, due, typed_reason or reason, decrease=state.total - total)
 
     for line_kind, amount in _list_change_lines(change, total - state.total - change):
         line = ReceivableAdjustment(
             receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, is_automatic=True
         )
-        state.lines.append(unit.add(line))
+        state.lines.append(unit.add_later(line))
 
     unit.touch(due)
     release_excess(unit, due, total, on)
@@ -469,10 +473,19 @@ def can_delete_due(session: Session, due: Due) -> bool:
 
 def release_excess(unit: WriteUnit, due: Due, amount: Decimal, on: date) -> None:
     """Turn into credit what was received or is held for a due beyond an amount, from held and late payments first."""
-    allocations = load_allocations(unit.session, Split.receivable_id == due.id)
-    # A corrected payment has newer splits than those that followed it, so only the dates give their order.
-    allocations.sort(key=lambda part: (part.is_held, unit.get(Transaction, part.payment_id).paid_on))
-    for allocation in allocations:
-        if (part := min(allocation.amount, amount)) < allocation.amount:
-            reallocate(unit, allocation, {due.id: part}, on, is_automatic=True)
-        amount -= part
+    unit.defer(_release_excesses, due.id, (amount, on))
+
+
+def _release_excesses(unit: WriteUnit, limits: Mapping[int, tuple[Decimal, date]]) -> None:
+    by_due = defaultdict(list)
+    for condition in iter_id_filters(Split.receivable_id, limits):
+        for allocation in load_allocations(unit.session, condition):
+            by_due[allocation.receivable_id].append(allocation)
+    payments = unit.get_all(Transaction, {part.payment_id for parts in by_due.values() for part in parts})
+
+    for due_id, (amount, on) in limits.items():
+        # A corrected payment has newer splits than those that followed it, so only the dates give their order.
+        for allocation in sorted(by_due[due_id], key=lambda part: (part.is_held, payments[part.payment_id].paid_on)):
+            if (part := min(allocation.amount, amount)) < allocation.amount:
+                reallocate(unit, allocation, {due_id: part}, on, is_automatic=True)
+            amount -= part

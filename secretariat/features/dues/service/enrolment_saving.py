@@ -179,7 +179,8 @@ def _change_enrolments(
 
     with backdating_choices(unit, repricing, choices, on):
         class_changes = None if on is None else ClassChanges(unit, repricing, on)
-        _edit_enrollees(unit, command, offer, repricing, choices, class_changes)
+        with unit.batch():
+            _edit_enrollees(unit, command, offer, repricing, choices, class_changes)
 
         questions: tuple[LoweringQuestion, ...] = ()
         if class_changes is not None:
@@ -334,8 +335,9 @@ def _pass_on_choices(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer
     for party_id, edit in command.edits.items():
         choices_by_edit.setdefault(edit, {})[party_id] = offer.choices[party_id]
 
-    for edit, choices in choices_by_edit.items():
-        save_renewal_choices(unit, replace(offer, choices=choices), edit, waiting_ids)
+    with unit.batch():
+        for edit, choices in choices_by_edit.items():
+            save_renewal_choices(unit, replace(offer, choices=choices), edit, waiting_ids)
 
     on = None if command.is_mistake else command.changed_on or command.refunded_on or load_today(unit)
     if any(not isinstance(edit.discount, Unchanged) for edit in choices_by_edit):

@@ -15,8 +15,8 @@ from secretariat.features.dues.rows.enrolment_form import SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
-from secretariat.features.members.mutations.edit_member import load_latest_membership
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
+from secretariat.features.members.queries.members import load_parties_with_membership
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.season_rows import follow_successors
 
@@ -37,10 +37,10 @@ def save_renewal_choices(
     recorded_activity_ids = load_member_activity_ids(session)
     successors = load_successors(session, year)
     next_offered_ids = load_activity_prices(session, year + 1).keys()
-    for party_id in sorted(offer.choices.keys() - renewed_ids):
+    for party, membership in load_parties_with_membership(unit, sorted(offer.choices.keys() - renewed_ids)):
+        party_id = party.id
         before = offer.choices[party_id]
         after = edit.apply_to(before)
-        membership = load_latest_membership(unit, party_id)
         activity_ids = follow_successors(recorded_activity_ids.get(party_id, ()), successors)
         if party_id not in offer.enrolled_ids:
             membership.category_id = after.category_id

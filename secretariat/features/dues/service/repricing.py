@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
+from itertools import chain
 
 import msgspec
 from sqlalchemy import select
@@ -14,7 +15,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, join_texts
 from secretariat.core.roles import Permission
 from secretariat.core.structs import Struct
-from secretariat.db.statement_cache import load_records_by
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
 from secretariat.features.dues.models import ActivityChange, Due, Enrolment, EnrolmentActivity
@@ -394,8 +395,15 @@ class Repricing:
 
         if self._is_undated:
             self._is_mistake = self._ask_if_mistake([change for change, _groups in accepted])
-        for change, groups in accepted:
-            self._save(change, groups)
+        raised: dict[int, list[int]] = {}
+        with self._unit.batch():
+            for change, groups in accepted:
+                party_ids_by_due = self._save(change, groups)
+                if change.after > change.before or len(groups) > 1:
+                    raised |= party_ids_by_due
+        if raised:
+            cover_with_held_surpluses(self._unit, raised.keys())
+            use_credits(self._unit, raised)
 
         self._unit.session.flush()
         if not is_quiet:
@@ -589,7 +597,8 @@ class Repricing:
             is_invoiced=any(state.is_invoiced for state in altered),
         )
 
-    def _save(self, change: DuesChange, groups: Sequence[_Group]) -> None:
+    def _save(self, change: DuesChange, groups: Sequence[_Group]) -> dict[int, list[int]]:
+        """Save a change, and return by due id the party ids of those who now owe each due."""
         unit = self._unit
         states = self.list_states(change.party_ids)
         for party_id in sorted(change.party_ids - self.members.keys()):
@@ -619,10 +628,7 @@ class Repricing:
             else:
                 reason = _("Enrolment changed") if groups else _("No longer a member")
                 withdraw_due(unit, state.due, reason, self._changed_on)
-
-        if change.after > change.before or len(groups) > 1:
-            cover_with_held_surpluses(unit, party_ids_by_due.keys())
-            use_credits(unit, party_ids_by_due)
+        return party_ids_by_due
 
     def _save_due(self, group: _Group, split_on: date | None) -> int | None:
         """Create or correct a group's due and return its id, or None. A new one counts from ``split_on``."""
@@ -685,18 +691,9 @@ class Repricing:
         # The user has confirmed it by changing it, and a lower price may turn its whole payment into credit.
         enrolment.is_from_payment = False
         if member.activities != self._original[member.party_id].activities:
-            for link in load_records_by(self._unit.session, EnrolmentActivity.enrolment_id, enrolment.id):
-                self._unit.delete(link)
-            for activity_id, amount in member.activities.items():
-                self._unit.add(EnrolmentActivity(enrolment_id=enrolment.id, activity_id=activity_id, amount=amount))
-
-        former_changes = self._original[member.party_id].changes
-        if member.changes != former_changes:
-            if former_changes:
-                for row in load_records_by(self._unit.session, ActivityChange.enrolment_id, enrolment.id):
-                    self._unit.delete(row)
-            for change in member.changes:
-                self._unit.add(ActivityChange(enrolment_id=enrolment.id, change=change))
+            self._unit.defer(_replace_activities, enrolment.id, member.activities)
+        if member.changes != self._original[member.party_id].changes:
+            self._unit.defer(_replace_class_changes, enrolment.id, member.changes)
 
     def _keep_former_choice(self, enrolment: Enrolment, member: Enrollee) -> None:
         """Let the days before the change keep what the enrolment held."""
@@ -725,6 +722,20 @@ class Repricing:
             self._unit.notices.append(_("{season} dues, {change}.", season=season, change=sum_changes(made).format()))
         if refused:
             self._unit.notices.append(format_kept_amounts(refused, season))
+
+
+def _replace_activities(unit: WriteUnit, by_enrolment: Mapping[int, Mapping[int, Decimal]]) -> None:
+    unit.delete(*chain(*load_record_groups(unit.session, EnrolmentActivity.enrolment_id, by_enrolment).values()))
+    for enrolment_id, prices in by_enrolment.items():
+        for activity_id, amount in prices.items():
+            unit.add_later(EnrolmentActivity(enrolment_id=enrolment_id, activity_id=activity_id, amount=amount))
+
+
+def _replace_class_changes(unit: WriteUnit, by_enrolment: Mapping[int, Sequence[ClassChange]]) -> None:
+    unit.delete(*chain(*load_record_groups(unit.session, ActivityChange.enrolment_id, by_enrolment).values()))
+    for enrolment_id, changes in by_enrolment.items():
+        for change in changes:
+            unit.add_later(ActivityChange(enrolment_id=enrolment_id, change=change))
 
 
 def _list_common_ids(state: DueState, group: _Group) -> set[int]:

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
-from secretariat.db.statement_cache import load_records_by
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import StoredShare
 from secretariat.features.dues.queries.due_shares import load_priced_amounts
@@ -22,13 +22,13 @@ def insert_shares(unit: WriteUnit, shares_by_due: Mapping[int, Sequence[DueShare
 
 def replace_shares(unit: WriteUnit, due_id: int, shares: Sequence[DueShare]) -> None:
     """Save the lines of a due that was priced again. What was put on a line by hand stays."""
-    _replace_priced_rows(unit, due_id, list_priced_amounts(shares) if len(shares) > 1 else [])
+    unit.defer(_replace_priced_rows, due_id, list_priced_amounts(shares) if len(shares) > 1 else [])
 
 
 def add_shares(unit: WriteUnit, due_id: int, added: Sequence[DueShare]) -> None:
     """Add to the lines of a due. Call it before its amount and its enrolments change."""
     amounts = load_priced_amounts(unit.session, due_id) + list_priced_amounts(added)
-    _replace_priced_rows(unit, due_id, amounts)
+    unit.defer(_replace_priced_rows, due_id, amounts)
 
 
 def add_share_by_hand(unit: WriteUnit, due_id: int, key: ShareKey, amount: Decimal) -> None:
@@ -36,14 +36,13 @@ def add_share_by_hand(unit: WriteUnit, due_id: int, key: ShareKey, amount: Decim
     unit.add(StoredShare(**_build_values(due_id, key, amount, is_by_hand=True)))
 
 
-def _replace_priced_rows(unit: WriteUnit, due_id: int, amounts: Sequence[tuple[ShareKey, Decimal]]) -> None:
-    for row in load_records_by(unit.session, StoredShare.due_id, due_id):
-        if not row.is_by_hand:
-            unit.delete(row)
+def _replace_priced_rows(unit: WriteUnit, amounts_by_due: Mapping[int, Sequence[tuple[ShareKey, Decimal]]]) -> None:
+    stored = load_record_groups(unit.session, StoredShare.due_id, amounts_by_due)
+    unit.delete(*(row for rows in stored.values() for row in rows if not row.is_by_hand))
 
-    # One by one, because separating merged records cannot take back a bulk insertion.
-    for key, amount in amounts:
-        unit.add(StoredShare(**_build_values(due_id, key, amount)))
+    # As records, because separating merged members cannot take back a bulk insertion.
+    lines = ((due_id, *line) for due_id, amounts in amounts_by_due.items() for line in amounts)
+    unit.add_all([StoredShare(**_build_values(*line)) for line in lines])
 
 
 def _build_values(due_id: int, key: ShareKey, amount: Decimal, *, is_by_hand: bool = False) -> dict[str, Any]:

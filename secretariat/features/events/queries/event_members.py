@@ -7,21 +7,27 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.members.queries.membership_history_completeness import (
-    load_member_coverage,
+    load_list_entry_date,
     precedes_member_list,
 )
-from secretariat.features.members.queries.season_members import load_members_on
+from secretariat.features.members.queries.season_members import MemberFinder, load_members_on
 from secretariat.features.members.rules.members import State
 from secretariat.features.members.season_rows import SeasonMember
 
 
 def load_event_members(
-    session: Session, day: date, party_ids: Collection[int | None] | None = None, *, with_later_arrivals: bool = False
+    session: Session,
+    day: date,
+    party_ids: Collection[int | None] | None = None,
+    *,
+    with_later_arrivals: bool = False,
+    find_members: MemberFinder | None = None,
 ) -> dict[int, SeasonMember]:
     """Load by party id the active members of an event's day, among all or the given parties.
 
     A joining date is often just the day on which a record was typed in. It is therefore ignored for an event that is
-    older than the list of members and, with ``with_later_arrivals``, if it falls in the event's season.
+    older than the list of members and, with ``with_later_arrivals``, if it falls in the event's season. Those
+    who ask about many days pass ``find_members``, from ``load_member_finder``.
     """
     known_ids = None
     if party_ids is not None:
@@ -31,7 +37,8 @@ def load_event_members(
 
     members = {}
     later_arrivals = {}
-    for party_id, member in load_members_on(session, day, known_ids).items():
+    found = find_members(day, known_ids) if find_members else load_members_on(session, day, known_ids)
+    for party_id, member in found.items():
         if member.state is not State.ACTIVE or member.is_archived:
             continue
         if member.is_member:
@@ -55,8 +62,6 @@ def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonM
     """
     if not any(member.joins_later for member in arrivals.values()):
         return arrivals
-    if not any(member.is_enrolled for member in load_members_on(session, day).values()):
-        return arrivals
 
     remaining = {}
     entered_on = _load_list_entry_date(session, day, max_years_later=2)
@@ -64,7 +69,9 @@ def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonM
         is_date_chosen = member.joined_on is not None and member.joined_on < entered_on
         if not (member.joins_later and is_date_chosen):
             remaining[party_id] = member
-    return remaining
+    if remaining == arrivals or any(member.is_enrolled for member in load_members_on(session, day).values()):
+        return remaining
+    return arrivals
 
 
 def _load_list_entry_date(session: Session, event_day: date, *, max_years_later: int) -> date:
@@ -73,7 +80,7 @@ def _load_list_entry_date(session: Session, event_day: date, *, max_years_later:
     It is capped just after the calendar year that comes ``max_years_later`` after the event's.
     """
     cap = datetime(event_day.year + max_years_later + 1, 1, 1, tzinfo=UTC)
-    return load_member_coverage(session, cap).entered_on
+    return load_list_entry_date(session, cap)
 
 
 def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMember]:

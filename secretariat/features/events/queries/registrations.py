@@ -36,6 +36,7 @@ from secretariat.features.ledger.models import Receivable
 from secretariat.features.ledger.queries.invoices import load_invoiced_receivable_ids
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries.family_directory import load_family_contact, load_family_contacts
+from secretariat.features.members.queries.season_members import load_member_finder
 from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
 from secretariat.features.members.rules.members import Gender, infer_gender
 
@@ -208,8 +209,11 @@ def _load_member_numbers(
     )
     numbers = {row.party_id: row.number for row in session.execute(query.order_by(Membership.id))}
 
+    find_members = load_member_finder(session, min(party_ids_by_day)) if len(party_ids_by_day) > 1 else None
     numbers_by_day: dict[date, dict[int | None, str]] = {}
     for day, party_ids in party_ids_by_day.items():
-        members = load_event_members(session, day, party_ids & numbers.keys(), with_later_arrivals=True)
+        members = load_event_members(
+            session, day, party_ids & numbers.keys(), with_later_arrivals=True, find_members=find_members
+        )
         numbers_by_day[day] = {party_id: numbers[party_id] for party_id in members}
     return numbers_by_day

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.db.statement_cache import load_records_by
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.members.models import Activity, MemberActivity, MemberDiscount, Party
@@ -17,20 +17,27 @@ from secretariat.features.members.rules.discounts import Discount
 
 def set_activities(unit: WriteUnit, party_id: int, activity_ids: Collection[int]) -> None:
     """Replace a member's activities. Raises ``NotFoundError`` if one of them was deleted."""
-    links = load_records_by(unit.session, MemberActivity.party_id, party_id)
-    if {link.activity_id for link in links} == set(activity_ids):
-        return
-
-    _touch_record(unit, party_id)
-    for link in links:
-        if link.activity_id not in activity_ids:
-            unit.delete(link)
-    for activity_id in sorted(set(activity_ids) - {link.activity_id for link in links}):
-        unit.add(MemberActivity(party_id=party_id, activity_id=unit.get(Activity, activity_id).id))
+    unit.defer(_replace_activities, party_id, frozenset(activity_ids))
 
 
-def set_first_activities(unit: WriteUnit, activity_ids: Mapping[int, Collection[int]]) -> None:
-    """Give their activities, by party id, to many members whom this action has added."""
+def _replace_activities(unit: WriteUnit, activity_ids: Mapping[int, frozenset[int]]) -> None:
+    lost_links = []
+    gained_ids = {}
+    for party_id, links in load_record_groups(unit.session, MemberActivity.party_id, activity_ids).items():
+        taken_ids = {link.activity_id for link in links}
+        if taken_ids != activity_ids[party_id]:
+            lost_links += [link for link in links if link.activity_id not in activity_ids[party_id]]
+            gained_ids[party_id] = activity_ids[party_id] - taken_ids
+
+    unit.get_all(Activity, set[int]().union(*gained_ids.values()))
+    for party in unit.get_all(Party, gained_ids).values():
+        unit.touch(party)  # for her history, and for another user's open form
+    unit.delete(*lost_links)
+    add_activities(unit, gained_ids)
+
+
+def add_activities(unit: WriteUnit, activity_ids: Mapping[int, Collection[int]]) -> None:
+    """Give members, by party id, activities that they do not take yet. Their histories do not show it."""
     pairs = ((party_id, id_) for party_id, ids in activity_ids.items() for id_ in sorted(ids))
     unit.add_all([MemberActivity(party_id=party_id, activity_id=id_) for party_id, id_ in pairs])
 
@@ -53,18 +60,13 @@ def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None, *, i
     if discount == current:
         return
 
-    _touch_record(unit, party_id)
+    unit.touch(unit.get(Party, party_id))  # for her history, and for another user's open form
     # The row is replaced rather than updated, so that the journal holds both discounts whole for the history.
     if row is not None:
         unit.delete(row)
     if discount is not None:
         check_discount(unit.session, discount)
         unit.add(MemberDiscount(**build_discount_values(party_id, discount), is_from_list=is_from_list))
-
-
-def _touch_record(unit: WriteUnit, party_id: int) -> None:
-    """Put the action in the member's history, and let another user's open form notice it."""
-    unit.touch(unit.get(Party, party_id))
 
 
 def check_discount(session: Session, discount: Discount) -> None:

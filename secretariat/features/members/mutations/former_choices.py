@@ -1,7 +1,7 @@
 """Keep the rates, activities and discounts that an action replaces, so that earlier days still read the same."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from sqlalchemy import select
@@ -9,6 +9,7 @@ from sqlalchemy import select
 from secretariat.db.change_journal import from_journal_value
 from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.model_base import Record
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.members.models import FormerChoice, MemberActivity, MemberDiscount, Membership, PartyMerge
@@ -20,10 +21,20 @@ from secretariat.features.members.season_rows import SeasonChoice
 
 def keep_former_enrolment(unit: WriteUnit, former: FormerChoice, after: SeasonChoice) -> None:
     """Store what an enrolment held before it became ``after``, even if changes with later dates were entered first."""
+    unit.defer(_keep_former_enrolments, former.party_id, (former, after))
+
+
+def _keep_former_enrolments(unit: WriteUnit, changes: Mapping[int, tuple[FormerChoice, SeasonChoice]]) -> None:
+    stored = load_record_groups(unit.session, FormerChoice.party_id, changes, FormerChoice.changed_on)
+    for party_id, (former, after) in changes.items():
+        later_rows = [row for row in stored[party_id] if row.year == former.year and row.changed_on > former.changed_on]
+        _fit_before(former, after, later_rows)
+    unit.add_all([former for former, _after in changes.values()])
+
+
+def _fit_before(former: FormerChoice, after: SeasonChoice, later_rows: Sequence[FormerChoice]) -> None:
+    """Bring a new change and the stored ones with later dates in line with each other."""
     before = former.choice
-    query = select(FormerChoice).filter_by(party_id=former.party_id, year=former.year)
-    query = query.where(FormerChoice.changed_on > former.changed_on).order_by(FormerChoice.changed_on, FormerChoice.id)
-    later_rows = unit.session.scalars(query).all()
     if later_rows:
         # The next later change remembers what the enrolment held until then, and thus before this one too.
         former.choice = later_rows[0].choice
@@ -38,7 +49,6 @@ def keep_former_enrolment(unit: WriteUnit, former: FormerChoice, after: SeasonCh
         if after.discount != before.discount:
             choice = choice._replace(discount=after.discount)
         row.choice = choice
-    unit.add(former)
 
 
 def keep_former_records(unit: WriteUnit) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 
 from sqlalchemy import select
@@ -13,7 +13,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.calendar_entries import revert_premature_entries, write_calendar_entry
 from secretariat.db.change_journal import RowChange, from_journal_value, to_journal_value
-from secretariat.db.statement_cache import load_records_by
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone, load_today
@@ -30,8 +30,26 @@ def change_membership_state(
     A future date schedules the change. Any change scheduled before is cancelled; asking for the current state does only
     that. Raises ``WrongStateError``, or ``UserError`` if the date is too far off.
     """
-    state = adapt_state_to_kind(unit.get(Party, membership.party_id).kind, state)
-    history = load_records_by(unit.session, MembershipState.membership_id, membership.id, MembershipState.since)
+    change = MembershipState(
+        membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason
+    )
+    unit.defer(_change_states, membership, (change, today))
+
+
+def _change_states(unit: WriteUnit, changes: Mapping[Membership, tuple[MembershipState, date]]) -> None:
+    parties = unit.get_all(Party, {membership.party_id for membership in changes})
+    ids = [membership.id for membership in changes]
+    histories = load_record_groups(unit.session, MembershipState.membership_id, ids, MembershipState.since)
+    for membership, (change, today) in changes.items():
+        change.state = adapt_state_to_kind(parties[membership.party_id].kind, change.state)
+        _change_state(unit, membership, histories[membership.id], change, today)
+
+
+def _change_state(
+    unit: WriteUnit, membership: Membership, history: list[MembershipState], change: MembershipState, today: date
+) -> None:
+    state = change.state
+    since = change.since
     scheduled = [row for row in history if row.since > max(today, membership.state_since or today)]
     if scheduled:
         for row in scheduled:
@@ -45,9 +63,7 @@ def change_membership_state(
     if state in ENDED:
         _drop_day_of_entry(unit, membership, history, since)
     _check_state_change(membership, history, state, since, today)
-    new_row = unit.add(
-        MembershipState(membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason)
-    )
+    unit.add_later(change)
     if state is State.DECEASED:
         from secretariat.features.members.mutations.guardians import end_guardianships  # not needed at start
 
@@ -57,7 +73,7 @@ def change_membership_state(
         membership.left_on = since
 
     if since <= today:
-        _apply_state(membership, new_row)
+        _apply_state(membership, change)
     elif membership.state_since is None:
         membership.state_since = min(membership.joined_on or today, today)
 

@@ -9,23 +9,32 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.change_journal import journal_change, journal_entry
+from secretariat.db.remembered_reads import read_once
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.members.models import Membership, MembershipState
 from secretariat.features.members.rules.members import State
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
 
 
-def load_member_coverage(session: Session, now: datetime) -> MembershipHistoryCoverage:
-    """Load the periods that the list of members covers; a file without members covers only today."""
-    first_entry_at = session.scalar(
+def load_list_entry_date(session: Session, now: datetime) -> date:
+    """Load the day on which the first member was entered, or that of ``now`` if there was none by then."""
+    return min(_load_first_entry_time(session) or now, now).astimezone(ZoneInfo(load_time_zone(session))).date()
+
+
+@read_once(Membership)
+def _load_first_entry_time(session: Session) -> datetime | None:
+    return session.scalar(
         select(journal_entry.c.at)
         .join(journal_change, journal_change.c.entry_id == journal_entry.c.id)
         .where(journal_change.c.table_name == Membership.__tablename__)
         .order_by(journal_change.c.first_id, journal_change.c.id)
         .limit(1)
     )
-    entered_on = min(first_entry_at or now, now).astimezone(ZoneInfo(load_time_zone(session))).date()
 
+
+def load_member_coverage(session: Session, now: datetime) -> MembershipHistoryCoverage:
+    """Load the periods that the list of members covers; a file without members covers only today."""
+    entered_on = load_list_entry_date(session, now)
     undated_member = session.scalar(
         select(Membership.id)
         .join(MembershipState)
@@ -43,7 +52,7 @@ def load_member_coverage(session: Session, now: datetime) -> MembershipHistoryCo
 def precedes_member_list(session: Session, day: date) -> bool:
     """Return whether a day is older than the first member's entry. Joining dates may then be mere dates of entry."""
     next_day = datetime.combine(day + timedelta(days=1), time(12), UTC)
-    return day < load_member_coverage(session, next_day).entered_on
+    return day < load_list_entry_date(session, next_day)
 
 
 def load_undated_entries_after(session: Session, day: date) -> dict[int, date]:

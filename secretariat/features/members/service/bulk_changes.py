@@ -118,17 +118,16 @@ def apply_bulk_change(unit: WriteUnit, command: BulkChange) -> int:
     added = {normalize(name): ids[normalize(name)] for name in command.add_domains if name.strip()}
     removed = {normalize(name) for name in command.remove_domains}
 
-    changed_ids = _change_activities(unit, command, [party.id for party, _membership in members])
-    for party, membership in members:
-        changes = (
-            _change_fields(party, membership, command),
-            _change_custom_field(party, command),
-            _change_domains(unit, party.id, tags.get(party.id, {}), added, removed),
-        )
-        if any(changes):
-            changed_ids.add(party.id)
-
-    unit.session.flush()
+    with unit.batch():
+        changed_ids = _change_activities(unit, command, [party.id for party, _membership in members])
+        for party, membership in members:
+            changes = (
+                _change_fields(party, membership, command),
+                _change_custom_field(party, command),
+                _change_domains(unit, party.id, tags.get(party.id, {}), added, removed),
+            )
+            if any(changes):
+                changed_ids.add(party.id)
     return len(changed_ids)
 
 
@@ -163,7 +162,7 @@ def _change_domains(
     lost_tags = [tag for name, tag in tags.items() if name in removed]
 
     for domain_id in gained_ids:
-        unit.session.add(PartyDomain(party_id=party_id, domain_id=domain_id))
+        unit.add_later(PartyDomain(party_id=party_id, domain_id=domain_id))
     for tag in lost_tags:
         unit.session.delete(tag)
     return bool(gained_ids or lost_tags)
