@@ -1,6 +1,8 @@
 """Test that frequent actions send as many SQL statements in a large club as in a small one."""
 
 from collections.abc import Callable, Sequence
+from datetime import timedelta
+from decimal import Decimal
 from functools import partial
 from itertools import product
 from pathlib import Path
@@ -9,11 +11,17 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.progress import Progress
+from secretariat.core.questions import answering
 from secretariat.db.pipeline import Pipeline
 from secretariat.features.association.export_service import FullExportService
+from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.queries.allocations import load_credits
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -28,6 +36,7 @@ from tests.helpers.services.online_orders import import_members_list
 from tests.helpers.sql_statements import count_statements
 
 NAMES = ["".join(parts) for parts in product(("Bar", "Cour", "Mal", "Pich", "Vign"), "aeiou", "dtlmsvgr")]
+MANY = NAMES[:60]
 
 
 @pytest.fixture(autouse=True)
@@ -80,6 +89,16 @@ def test_ten_frequent_actions_cost_the_same_among_20_and_200_members(app: Applic
     assert all(0 < count < 250 for count in large.values()), large
 
 
+def count_repeats(app: Application, action: Callable[[], object]) -> int:
+    """Run an action, and return the number of runs of its most frequent statement."""
+    return max(count for text, count in count_statements(app, action).items() if text != "BEGIN")
+
+
+def import_lines(app: Application, header: str, cells: str, names: Sequence[str] = MANY) -> None:
+    lines = (f"Nom;Prénom;{header}", *(f"{name};Anne;{cells}" for name in names))
+    import_members_list(app, "\n".join(lines).encode(), year=2026)
+
+
 def test_transactions_are_ticked_without_reading_for_each(app: Application) -> None:
     app.dues.mark_paid(enrol_members(app, NAMES[:8]), PaymentMethod.CASH, app.today)
     ids = [row.id for row in app.ledger.transactions(TransactionFilter())]
@@ -92,36 +111,84 @@ def test_transactions_are_ticked_without_reading_for_each(app: Application) -> N
     assert [row.is_cleared for row in app.ledger.transactions(TransactionFilter())] == [True] * 8
 
 
-def test_invoices_are_issued_and_exported_without_reading_for_each(app: Application, tmp_path: Path) -> None:
+def test_invoices_are_issued_and_exported_without_a_statement_for_each(app: Application, tmp_path: Path) -> None:
     party_ids = enrol_members(app, NAMES[:13])
     add_invoicing_details(app)
     due_ids = tuple(app.dues.member_dues(party_id)[0].id for party_id in party_ids)
-
-    def count_readings(action: Callable[[], object]) -> int:
-        return sum(count for text, count in count_statements(app, action).items() if text.startswith("SELECT"))
 
     def count_issue_and_export(ids: tuple[int, ...]) -> tuple[int, int]:
         command = IssueInvoices(due_ids=ids, taxation=Taxation.OUTSIDE)
         issue = partial(app.service(InvoicesService).issue_invoices, command)
         export = partial(app.service(FullExportService).write_archive, tmp_path / "all.zip", Progress())
-        return count_readings(issue), count_readings(export)
+        return count_statements(app, issue).total(), count_statements(app, export).total()
 
     assert count_issue_and_export(due_ids[:2]) == count_issue_and_export(due_ids[2:])
     assert len(app.service(InvoicesService).invoices().rows) == 13
 
+    with answering(lambda _question: False):
+        assert count_repeats(app, app.undo) < 11
+    notes = app.service(InvoicesService).invoices().rows[13:]
+    assert [(note.number[-4:], note.cancels[-4:]) for note in notes] == [
+        (f"{rank:04}", f"{rank + 2:04}") for rank in range(1, 12)
+    ]
 
-def test_a_departure_takes_under_twelve_statements_in_a_list(app: Application) -> None:
-    enrol_members(app, NAMES[:40])
 
-    def count_departures(names: Sequence[str]) -> int:
-        lines = (
-            "Nom;Prénom;Statut;Date de départ",
-            *(f"{name};Anne;Démissionnaire;{app.today:%d/%m/%Y}" for name in names),
-        )
-        return count_statements(app, partial(import_members_list, app, "\n".join(lines).encode(), year=2026)).total()
+def test_departures_are_imported_undone_and_redone_without_a_statement_for_each(app: Application) -> None:
+    enrol_members(app, MANY)
+    leave = partial(import_lines, app, "Statut;Date de départ", f"Démissionnaire;{app.today:%d/%m/%Y}")
 
-    few = count_departures(NAMES[:5])
-    many = count_departures(NAMES[5:35])
+    for action, leaver_count in ((leave, len(MANY)), (app.undo, 0), (app.redo, len(MANY))):
+        assert count_repeats(app, action) < len(MANY) / 2
+        assert sum(row.has_left for row in app.overview.rows()) == leaver_count
 
-    assert sum(row.has_left for row in app.overview.rows()) == 35
-    assert many - few < 12 * 25
+
+def test_cheques_are_put_on_a_slip_without_a_statement_for_each(app: Application) -> None:
+    import_lines(app, "Tarif;Payé;Mode de paiement;Date de paiement", f"Normal;10;Chèque;{app.today:%d/%m/%Y}")
+    payment_ids = [payment.id for payment in app.dues.payments()]
+
+    assert count_repeats(app, partial(app.dues.create_deposit_slip, payment_ids)) < len(MANY) / 2
+    assert [slip.cheque_count for slip in app.dues.deposit_slips()] == [len(MANY)]
+
+
+@pytest.mark.release
+def test_a_class_is_given_and_stopped_without_a_statement_for_each_pupil(app: Application) -> None:
+    party_ids = enrol_members(app, MANY)
+    app.dues.save_activities([PricedActivity(name="Danse", amount=Decimal(90))])
+    class_id = app.dues.activities()[0].activity_id
+    assert class_id is not None
+
+    assert count_repeats(app, partial(import_lines, app, "Activités", "Danse")) < len(MANY) / 2
+
+    app.dues.mark_paid(party_ids[10:], PaymentMethod.CASH, app.today)
+    stop = SaveEnrolment(
+        party_ids=tuple(party_ids),
+        year=2026,
+        edit=EnrolmentEdit(removed_ids=frozenset({class_id})),
+        lowerings={class_id: Decimal(30)},
+    )
+    assert count_repeats(app, partial(app.dues.save_enrolment, stop)) < len(MANY) / 2
+    with app.store.read() as unit:
+        credits = load_credits(unit.session)
+    assert {id_: [credit.amount for credit in credits[id_]] for id_ in credits} == {id_: [30] for id_ in party_ids[10:]}
+    assert count_repeats(app, app.undo) < len(MANY) / 2
+
+
+def test_members_are_erased_without_a_statement_for_each(app: Application) -> None:
+    import_lines(app, "Statut;Date de départ", "Démissionnaire;31/12/2015")
+    party_ids = [row.id for row in app.overview.rows()]
+
+    assert count_repeats(app, partial(app.anonymise, party_ids)) < len(MANY) / 2
+    assert not any("Anne" in row.name for row in app.overview.rows())
+
+
+def test_the_registrations_of_all_events_are_read_without_a_statement_for_each_day(app: Application) -> None:
+    stayer_id, leaver_id = enrol_members(app, NAMES[:2])
+    days = [app.today + timedelta(days=rank) for rank in range(1, 9)]
+    event_ids = [app.events.create_event(draft(on=day)) for day in days]
+    for event_id, person_id in product(event_ids, (stayer_id, leaver_id)):
+        app.events.register(RegisterParticipant(event_id=event_id, person_id=person_id))
+    import_lines(app, "Statut;Date de départ", f"Démissionnaire;{days[4]:%d/%m/%Y}", NAMES[1:2])
+    read_all = partial(app.store.query, load_registration_rows, None)
+
+    assert count_repeats(app, read_all) < len(days) / 2
+    assert [bool(row.member_number) for row in read_all()] == [True] * 12 + [False] * 4

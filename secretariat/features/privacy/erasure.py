@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from datetime import date
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
@@ -93,12 +93,12 @@ def anonymise(
     if obstacle is not None:
         raise ErasureBlockedError(N_("Nobody was anonymised. {reason}"), reason=obstacle)
 
-    pseudonyms = {}
-    for person in scan.people:
-        erasure = unit.add(
-            Erasure(party_id=person.id if person.has_record else None, erased_on=today, erased_by=unit.actor)
-        )
-        pseudonyms[person.id] = format_pseudonym(erasure.id)
+    erasures = {
+        person.id: Erasure(party_id=person.id if person.has_record else None, erased_on=today, erased_by=unit.actor)
+        for person in scan.people
+    }
+    unit.add_all(list(erasures.values()))
+    pseudonyms = {person_id: format_pseudonym(erasure.id) for person_id, erasure in erasures.items()}
 
     erase_scanned_people(unit, scan, pseudonyms, progress, with_documents=with_documents)
     return tuple(pseudonyms.values()), scan.traces
@@ -110,8 +110,9 @@ def erase_scanned_people(
     """Give the people of a scan their ``pseudonyms``, by person id, in tables, files and history. Labels the action."""
     file_mentions = find_file_mentions(scan, _extract_text, progress)
     eraser = RowAnonymizer(unit, scan, pseudonyms)
-    eraser.rewrite_rows()
-    _close_requests(eraser, scan.today)
+    with unit.batch():
+        eraser.rewrite_rows()
+        _close_requests(eraser, scan.today)
     remove_rows_and_files(eraser, file_mentions, with_documents=with_documents)
     _dissolve_households_of_one(eraser)
     anonymize_history(eraser, progress)
@@ -125,13 +126,15 @@ def erase_scanned_people(
 
 
 def _dissolve_households_of_one(eraser: RowAnonymizer) -> None:
-    session = eraser.unit.session
-    memberships = eraser.scan.rows[HouseholdMember.__tablename__].values()
-    for household_id in {row["household_id"] for row in memberships}:
-        link_ids = session.scalars(select(HouseholdMember.id).filter_by(household_id=household_id)).all()
-        if len(link_ids) <= 1:
-            eraser.remove(get_data_spec(HouseholdMember), link_ids)
-            eraser.remove(get_data_spec(Household), [household_id])
+    household_ids = {row["household_id"] for row in eraser.scan.rows[HouseholdMember.__tablename__].values()}
+    links = load_rows_by_column(
+        eraser.unit.session, get_data_spec(HouseholdMember).table, household_ids, "household_id"
+    )
+    sizes = Counter(link["household_id"] for link in links.values())
+    dissolved_ids = {id_ for id_ in household_ids if sizes[id_] <= 1}
+    link_ids = [id_ for id_, link in links.items() if link["household_id"] in dissolved_ids]
+    eraser.remove(get_data_spec(HouseholdMember), link_ids)
+    eraser.remove(get_data_spec(Household), dissolved_ids)
 
 
 def _close_requests(eraser: RowAnonymizer, today: date) -> None:

@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Collection
 from typing import Any
 
-from sqlalchemy import Row, select, update
+from sqlalchemy import Row, bindparam, select, update
 
 from secretariat.core.i18n import _
 from secretariat.core.name_comparison import is_same_name
@@ -74,12 +74,17 @@ class _JournalAnonymizer:
         while rows := self._session.execute(query.where(change.id > last_id)).all():
             progress.update(0, 0, _("Erasing in the history"))
             last_id = rows[-1].id
+            rewritten = []
             for row in rows:
                 if row.table_name not in SPECS_BY_TABLE:
                     continue
                 if self._covers_changed_row(row):
                     self._irreversible_entry_ids.add(row.entry_id)
-                self._rewrite_change(SPECS_BY_TABLE[row.table_name], row)
+                if snapshots := self._anonymize_change(SPECS_BY_TABLE[row.table_name], row):
+                    self._irreversible_entry_ids.add(row.entry_id)
+                    rewritten.append({"row_id": row.id, "before": row.before, "after": row.after, **snapshots})
+            if rewritten:
+                self._session.execute(update(journal_change).where(change.id == bindparam("row_id")), rewritten)
 
         # The owners of the rows of a table that an upgrade dropped are unknown, and no undo can use these rows.
         is_dropped = change.table_name.not_in(list(Base.metadata.tables))
@@ -130,7 +135,8 @@ class _JournalAnonymizer:
             cleaned["message_values"] = self._anonymize_message_values(action_id, owner, original["message_values"])
         return {name: value for name, value in cleaned.items() if value != original[name]}
 
-    def _rewrite_change(self, spec: PersonalDataSpec, row: _ChangeRow) -> None:
+    def _anonymize_change(self, spec: PersonalDataSpec, row: _ChangeRow) -> dict[str, bytes | None]:
+        """Return by column name the new, packed snapshots of those sides of a row change that must change."""
         owner = self._scan.owners[spec.name].get(row.first_id) if row.first_id == row.last_id else None
         if owner is not None and not (spec.kind is Message and row.first_id in self._scan.relatives_message_ids):
             self._owners[row.entry_id].add(owner)
@@ -150,10 +156,7 @@ class _JournalAnonymizer:
                 cleaned = self._anonymize_snapshot(spec, row.first_id, original, row.entry_id)
             if cleaned != original:
                 snapshots[side] = pack_row_values(cleaned)
-
-        if snapshots:
-            self._irreversible_entry_ids.add(row.entry_id)
-            self._session.execute(update(journal_change).where(journal_change.c.id == row.id).values(snapshots))
+        return snapshots
 
     def _anonymize_snapshot(
         self, spec: PersonalDataSpec, row_id: int, values: dict[str, Any], entry_id: int

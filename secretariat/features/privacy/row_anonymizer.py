@@ -6,10 +6,10 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from sqlalchemy import delete, update
+from sqlalchemy import delete
 
-from secretariat.core.errors import StaleRecordError
 from secretariat.core.text_normalization import name_key, normalize
+from secretariat.db.bulk_update import RowUpdate, update_rows
 from secretariat.db.change_journal import RowChange
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.journal_reading import Values
@@ -80,12 +80,7 @@ class RowAnonymizer:
         if not changes:
             return
 
-        # This is the version check that the ORM would make.
-        statement = update(spec.table).filter_by(id=row["id"], version=row["version"])
-        result: Any = self.unit.session.execute(statement.values(changes | {"version": row["version"] + 1}))
-        if result.rowcount != 1:
-            raise StaleRecordError
-
+        self.unit.defer(_update_rows, (spec.name, row["id"]), RowUpdate(spec.table, row["id"], row["version"], changes))
         self.changed[spec.name].add(row["id"])
         self.unit.row_changes.append(RowChange(spec.name, row["id"], row["id"], "update", {}, {}))
 
@@ -125,3 +120,8 @@ class RowAnonymizer:
             lines = [[self.scan.traces.redact(text, self.pseudonyms, owner), net] for text, net in value["lines"]]
             return {"name": pseudonym, "parties": [], "lines": lines}
         return normalize(pseudonym) if name == Party.sort_key.key else pseudonym
+
+
+def _update_rows(unit: WriteUnit, updates: Mapping[tuple[str, int], RowUpdate]) -> None:
+    unit.session.flush()
+    update_rows(unit.session, updates.values())

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.db.id_chunks import chunk_ids
-from secretariat.db.journal_reading import Values, iter_former_values, load_deleted_rows
+from secretariat.db.journal_reading import Values, iter_former_values, load_deleted_rows, load_tables_with_deletions
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import Attribute, ErasurePolicy, LegalRetention, PersonalDataSpec, get_mapped_column
 from secretariat.features.association.models import Association
@@ -100,6 +100,7 @@ class PersonalDataScan:
         self.firm_details: list[tuple[str, str]] = []
         self.traces = TraceMatcher()
         self._all_deleted_rows: dict[str, dict[int, Values]] = {}
+        self._tables_with_deletions = load_tables_with_deletions(session)
 
         # The identifying tables come first, because they give the traces to search for in the others.
         self._claim_known_rows()
@@ -184,7 +185,7 @@ class PersonalDataScan:
     def _load_deleted_rows(self, spec: PersonalDataSpec) -> dict[int, Values]:
         """Return all the deleted rows of a table, whoever owns them, reading the journal only once."""
         if spec.name not in self._all_deleted_rows:
-            deleted = load_deleted_rows(self.session, spec.table)
+            deleted = load_deleted_rows(self.session, spec.table) if spec.name in self._tables_with_deletions else {}
             self._all_deleted_rows[spec.name] = {id_: row for id_, (row, _deleted_at) in deleted.items()}
         return self._all_deleted_rows[spec.name]
 

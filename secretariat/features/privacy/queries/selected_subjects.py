@@ -11,9 +11,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_
 from secretariat.features.members.models import Erasure, Party, PartyMerge
-from secretariat.features.members.queries.merges import resolve_merged_party_id
+from secretariat.features.members.queries.merges import load_merge_survivors
 from secretariat.features.privacy.queries.data_subjects import load_data_subjects
-from secretariat.features.privacy.rows import DataSubjectRow, is_party_id
+from secretariat.features.privacy.rows import DataSubjectRow
 
 
 def load_organisation_subject(session: Session, party_id: int) -> DataSubjectRow | None:
@@ -44,10 +44,11 @@ def load_organisation_subject(session: Session, party_id: int) -> DataSubjectRow
 def load_subjects_by_id(session: Session, person_ids: Collection[int], today: date) -> dict[int, DataSubjectRow]:
     """Map ids to people or organisations, following merges. Raises ``NotFoundError`` if an id is unknown."""
     all_subjects = {subject.id: subject for subject in load_data_subjects(session, today)}
+    kept_ids = load_merge_survivors(session)
 
     subjects = {}
     for requested_id in person_ids:
-        current_id = resolve_merged_party_id(session, requested_id) if is_party_id(requested_id) else requested_id
+        current_id = kept_ids.get(requested_id, requested_id)
         subject = all_subjects.get(current_id) or load_organisation_subject(session, current_id)
         if subject is None:
             raise NotFoundError(N_("This person is no longer in the file."))
