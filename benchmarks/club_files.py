@@ -14,6 +14,8 @@ from secretariat.core.text_normalization import normalize
 from secretariat.demo.sample_names import COMMUNES, FIRST_NAMES, STREETS
 
 PRICES = {"Adulte": 150, "Jeune": 120}
+CLASS_NAME = "Danse"
+CLASS_PRICE = 90
 _NAME_STARTS = ("Aub", "Barr", "Berth", "Bouch", "Chauv", "Delm", "Ferr", "Gaill", "Joub", "Lamb", "Mor", "Pasq", "Riv")
 _NAME_MIDDLES = ("", "al", "an", "ar", "el", "er", "ill", "in", "ol", "onn", "ur")
 _NAME_ENDS = ("ard", "eau", "et", "ier", "in", "on", "ot", "aud", "ert", "ault", "oux", "y", "is", "ac")
@@ -109,6 +111,18 @@ def write_statement(file: Path, people: Sequence[Person], year: int, dues_list: 
         amount = f"{random.randint(8, 300)},{random.randrange(100):02d}"
         rows.append([_pick_day(year, 10, random), f"{random.choice(_SUPPLIERS)} {rank}", amount, ""])
     _write_csv(file, "Date;Libellé;Débit;Crédit", sorted(rows))
+
+
+def write_pupils(file: Path, people: Iterable[Person], paid_on: date | None) -> None:
+    """Write the list of one class. With ``paid_on``, it says that all but the late payers have paid for everything."""
+    rows = []
+    for person in people:
+        payment: list[object] = []
+        if paid_on and person.payment != "late":
+            payment = [PRICES[person.rate] + CLASS_PRICE, "Virement", f"{paid_on:%d/%m/%Y}"]
+        rows.append([*person.identity, person.rate, CLASS_NAME, *payment])
+    header = "NOM;Prénom;Né(e) le;Formule;Activités"
+    _write_csv(file, f"{header};Payé;Mode de paiement;Date de paiement" if paid_on else header, rows)
 
 
 def write_departures(file: Path, people: Iterable[Person], left_on: date) -> None:

@@ -19,6 +19,8 @@ from benchmarks.runner import ROOT
 from benchmarks.window_sweep import sweep_window
 from secretariat.bootstrap import open_association
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.rows import CardDesign
+from secretariat.features.members.commands import ChangeCardStyle
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, UPCOMING_DATES
 
 _USUAL_SIZE = 200
@@ -26,6 +28,7 @@ _SLOW_SECONDS = 2
 _ANSWER_SECONDS = 0.1
 _FREEZE_SECONDS = 0.2
 _YEARS = (2024, 2025, 2026)
+_PRICES = [f"{name}={price}" for name, price in club_files.PRICES.items()]
 _MEMBER_NUMBER = r"^\W*(\d{4,5})\b"
 _ASSEMBLY = r"\d{4}-AGO-\d+"
 _CLUB_READINGS = (
@@ -108,15 +111,25 @@ def _read_home() -> int:
     return 0
 
 
+def _choose_card_design() -> int:
+    app = open_association(FILE_NAME, Settings())
+    app.cards.change_style(ChangeCardStyle(design=CardDesign.BAND, back_text="Carte personnelle.", has_code=True))
+    app.close_without_backup()
+    return 0
+
+
+def _create_club(club: MeasuredAssociation, *options: str) -> None:
+    options += tuple(f"--rate={price}" for price in _PRICES)
+    club.run("", "new", FILE_NAME, "--name", "Trois Saisons", "--members", "persons", "--year-starts", 9, *options)
+
+
 def _sweep_club(club: MeasuredAssociation, random: Random) -> None:
     """Go through three seasons of a club, in each of which 15 % of the members are new."""
     turnover = club.size * 15 // 100
     people = club_files.invent_people(club.size + 2 * turnover, random)
-    prices = [f"{name}={price}" for name, price in club_files.PRICES.items()]
 
     club.today = date(_YEARS[0], 9, 1)
-    rates = (f"--rate={price}" for price in prices)
-    club.run("", "new", FILE_NAME, "--name", "Trois Saisons", "--members", "persons", "--year-starts", 9, *rates)
+    _create_club(club)
     club.run("", "features", "on", "bank")
 
     for rank, year in enumerate(_YEARS):
@@ -125,7 +138,7 @@ def _sweep_club(club: MeasuredAssociation, random: Random) -> None:
         club_files.write_member_list(club.folder / "list.csv", members, year, random, is_past=is_past)
         club.today = date(year, 9, 30)
         if rank:
-            club.run("open a season", "dues", "rates", *prices, "--year", year)
+            club.run("open a season", "dues", "rates", *_PRICES, "--year", year)
         if not is_past:
             numbers = _find_all(_MEMBER_NUMBER, club.run("", "members", "list", "--year", year - 1))
             club.run("renew half by number", "dues", "enrol", "--year", year, *numbers[: club.size // 2])
@@ -137,7 +150,8 @@ def _sweep_club(club: MeasuredAssociation, random: Random) -> None:
             club.run("redo it", "redo")
 
     _sweep_autumn(club, members, random)
-    _sweep_winter(club, people[: 2 * turnover])
+    _sweep_winter(club)
+    _sweep_spring(club, people[: 2 * turnover], members)
 
 
 def _sweep_autumn(club: MeasuredAssociation, members: Sequence[club_files.Person], random: Random) -> None:
@@ -153,7 +167,7 @@ def _sweep_autumn(club: MeasuredAssociation, members: Sequence[club_files.Person
     club.run("bank accept", "bank", "accept")
 
 
-def _sweep_winter(club: MeasuredAssociation, leavers: Sequence[club_files.Person]) -> None:
+def _sweep_winter(club: MeasuredAssociation) -> None:
     club.today = date(2027, 1, 5)
     club.call("Home", _read_home)
     sweep_window(club)
@@ -162,10 +176,14 @@ def _sweep_winter(club: MeasuredAssociation, leavers: Sequence[club_files.Person
 
     debtors = _find_all(_MEMBER_NUMBER, club.run("", "debts"))
     club.run("one payment", "dues", "pay", debtors[0], 50, "--cheque", 4410001)
+    payment = _find_all(r"PAI-2027-\d+", club.run("", "payments", "list"))[0]
+    club.run("correct that payment", "payments", "edit", payment, "--amount", 60)
     club.run("one account statement", "dues", "statement", debtors[0], "statement.pdf")
     club.run("deposit slip", "slips", "make")
     for command in ("calls", "reminders", "receipts", "cards"):
         club.run(command, command, f"{command}.pdf")
+    club.call("", _choose_card_design)
+    club.run("cards with a band and a back", "cards", "cards.pdf")
     for extension in ("xlsx", "ods"):
         club.run(f"members export, {extension}", "members", "export", f"members.{extension}")
 
@@ -177,11 +195,41 @@ def _sweep_winter(club: MeasuredAssociation, leavers: Sequence[club_files.Person
     club.run("backup", "backup", "copy.secretariat")
     club.run("full export", "export", "all.zip")
 
-    club_files.write_departures(club.folder / "leavers.csv", leavers, date(2026, 12, 31))
+
+def _sweep_spring(
+    club: MeasuredAssociation, former: Sequence[club_files.Person], members: Sequence[club_files.Person]
+) -> None:
+    club.today = date(2027, 3, 5)
+    club.run("", "dues", "activities", f"{club_files.CLASS_NAME}={club_files.CLASS_PRICE}")
+    club_files.write_pupils(club.folder / "pupils.csv", members, paid_on=None)
+    club.run("import a new class", "members", "import", "pupils.csv", "--year", _YEARS[-1], may_refuse=True)
+
+    club_files.write_departures(club.folder / "leavers.csv", [*former, *members[::2]], date(2027, 2, 28))
     club.run("import departures", "members", "import", "leavers.csv", "--no-dues", may_refuse=True)
+    debtors = _find_all(_MEMBER_NUMBER, club.run("", "debts"))
     club.run("merge two records", "merge", debtors[-1], debtors[0])
     club.today = date(2033, 1, 5)
     club.run("erase those due", "privacy", "anonymise", "--due", "--yes")
+
+
+def _sweep_school(school: MeasuredAssociation, random: Random) -> None:
+    """Put everybody in one class, and stop it when most have paid."""
+    name = club_files.CLASS_NAME
+    school.today = date(2026, 9, 30)
+    _create_club(school, f"--activity={name}={club_files.CLASS_PRICE}")
+    school.run("", "classes", "schedule", name, "--slot", "Wednesday 14:00-15:30")
+    pupils = club_files.invent_people(school.size, random)
+    club_files.write_pupils(school.folder / "pupils.csv", pupils, paid_on=school.today)
+    school.run("import pupils", "members", "import", "pupils.csv", "--doubtful")
+
+    school.run("classes list", "classes", "list")
+    school.run("teachers' lists", "classes", "print", "classes.pdf")
+    school.run("timetable", "classes", "timetable", "timetable.pdf")
+    school.run("enrolment forms", "dues", "form", "--all", "forms.pdf")
+
+    school.today = date(2027, 1, 5)
+    school.run("stop the class", "dues", "stop", name, "--all", "--lower", "weeks")
+    school.run("undo that stop", "undo")
 
 
 def _sweep_cluster(cluster: MeasuredAssociation, _random: Random) -> None:
@@ -202,13 +250,23 @@ def _sweep_cluster(cluster: MeasuredAssociation, _random: Random) -> None:
     held = _find_all(_ASSEMBLY, cluster.run("", "register", "list"))[-1]
     cluster.run("print minutes", "minutes", held, "minutes.pdf")
     cluster.run("reopen minutes", "register", "correct", held)
+    elected = _find_all(r'"name": "(.+?)"', cluster.run("", "offices", held, "list", "--json"))
+    president = min(elected, key=cluster.run("", "privacy", "people").count)  # the command refuses a namesake
+    cluster.run("elect a president", "offices", held, "elect", "--president", president, "--unanimous")
     cluster.run("finish minutes", "register", "finish", held)
     cluster.run("activity report", "report", "--pdf", "report.pdf")
     cluster.run("duplicates", "merge")
     cluster.run("full export", "export", "all.zip")
 
+    invoices = _find_all(r"FAC-[\d-]+", cluster.run("invoice all debts", "invoices", "issue", *dues))
+    cluster.run("dues list, invoiced", "dues", "list")
+    cluster.run("invoices list", "invoices", "list")
+    cluster.run("undo those invoices", "undo")
+    cluster.run("partial credit note", "invoices", "lower", invoices[0], "--amount", 10, "--reason", "Remise")
+    cluster.run("credit note", "invoices", "credit", invoices[0], "--reason", "Erreur")
 
-_SWEEPS = {"club": _sweep_club, "cluster": _sweep_cluster}
+
+_SWEEPS = {"club": _sweep_club, "school": _sweep_school, "cluster": _sweep_cluster}
 
 if __name__ == "__main__":
     sys.exit(main())
