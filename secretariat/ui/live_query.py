@@ -65,6 +65,8 @@ class LiveQuery(QObject):
         self.find_incremental_query: Callable[[Changes], Callable[[Application], Any] | None] = lambda _changes: None
         # False if the result holds no record's version: a change of versions alone then causes no reload.
         self.holds_versions = True
+        # False if the query reads the journal only to date rows of its own tables: other actions then cause no reload.
+        self.follows_journal = True
         self.is_shown: Callable[[], bool] = view.isVisible
 
         context.feed.changed.connect(self._on_changed)
@@ -199,6 +201,8 @@ class LiveQuery(QObject):
 
     def _is_outdated_by(self, changes: Changes) -> bool:
         tables = self._tables if self.holds_versions else self._tables - changes.version_only_tables
+        if not self.follows_journal:
+            tables -= {"journal_entry"}
         return self._is_ahead or changes.invalidates(tables)
 
     def _handle_missed_changes(self) -> None:

@@ -255,6 +255,7 @@ class HomePage(Page):
                 self._todos.set_items(query, figure.todos)
 
         query = self._add_query(source.load, show)
+        query.follows_journal = False
         return query
 
     def _add_todo_source(self, load_todos: TodoSource) -> None:

@@ -68,14 +68,14 @@ def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[s
     assert [calls[name] for name in ("build_events_figure", "load_upcoming_plans", "load_debts_detail")] == [0, 0, 0]
 
 
-def test_a_part_payment_reloads_the_debts_but_not_the_convocations(
+def test_a_part_payment_reloads_the_debts_but_not_the_convocations_or_the_members(
     calls: Counter[str], demo_window: MainWindow
 ) -> None:
     app = demo_window.context.opened
     calls.clear()
     pay(app, app.dues.debts_detail().rows[0].party_id, 10)
     settle(demo_window)
-    assert (calls["load_debts_detail"], calls["load_meeting_todos"]) == (1, 0)
+    assert (calls["load_debts_detail"], calls["load_meeting_todos"], calls["compute_member_figures"]) == (1, 0, 0)
 
 
 def test_leaving_the_page_drops_the_readings_that_have_not_begun(
