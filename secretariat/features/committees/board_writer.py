@@ -90,8 +90,9 @@ class BoardWriter:
         """Record that some people stay in office, although their term is due."""
         for person_id in self._held.keys() & person_ids:
             for row in self._held[person_id].values():
-                mandate = self._unit.session.get(Mandate, row.id)
-                if mandate and not mandate.ended_on and row.starts_on < self._day and is_term_due(row, self._day):
+                is_due = row.starts_on < self._day and is_term_due(row, self._day)
+                mandate = self._unit.session.get(Mandate, row.id) if is_due else None
+                if mandate and not mandate.ended_on:
                     self.update(mandate, confirmed_on=max(self._day, row.confirmed_on or self._day))
 
     def _carries_office(self, board_seat: MandateRow | None, *, is_appointed: bool) -> bool:
