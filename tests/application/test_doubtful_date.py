@@ -202,6 +202,7 @@ def test_a_command_reads_on_a_doubtful_date_but_writes_only_with_yes(
     assert run("--db", file, "tasks", "add", "Rendre la clé").code == 0
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("fixture", ["demonstration", "club_demonstration"])
 def test_a_demonstration_opens_without_a_doubt(request: pytest.FixtureRequest, tmp_path: Path, fixture: str) -> None:
     file = shutil.copy(request.getfixturevalue(fixture), tmp_path / "demo.secretariat")

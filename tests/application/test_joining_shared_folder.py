@@ -20,6 +20,8 @@ from secretariat.db.sharing.sharing_links import list_links, start_sharing
 from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 
+pytestmark = pytest.mark.release
+
 
 def read_files(*folders: Path) -> dict[Path, bytes]:
     """Return the content of the files in some folders, apart from the program's temporary files and log."""

@@ -23,7 +23,7 @@ from tests.helpers.encrypted_files import encrypt_file, protect_then_hide_sqlcip
 from tests.helpers.protection import find_readable_files
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 
-pytestmark = pytest.mark.gate
+pytestmark = pytest.mark.release
 
 JOIN = False  # the proposed answer to the question that a newcomer is asked
 

@@ -19,6 +19,8 @@ from secretariat.db.errors import ReadOnlyError
 from secretariat.db.sharing.kept_versions import list_version_files
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def mirror(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:

@@ -157,6 +157,7 @@ def test_demo_with_keep_rebuilds_an_interrupted_demonstration_and_writes_its_pdf
     assert lists[0] == lists[1]
 
 
+@pytest.mark.release
 def test_the_caledonian_profile_counts_in_francs(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "nc.secretariat"
     assert run("demo", file, "--profile", "caledonie", "--no-window").code == 0

@@ -25,8 +25,6 @@ from secretariat.ui.widgets.rich_text_edit import RichTextEdit
 from tests.helpers.text_pictures import make_picture
 from tests.helpers.ui.meetings import Settle, app, context, notice_texts, settle  # noqa: F401
 
-pytestmark = pytest.mark.gate
-
 EMBEDDED = f"data:image/png;base64,{b64encode(make_picture()).decode()}"
 
 

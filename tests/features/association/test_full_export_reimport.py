@@ -26,6 +26,8 @@ from tests.helpers.dues_sheets import import_as_proposed
 from tests.helpers.families import add_families, add_person
 from tests.helpers.services.full_export import MEMBERS, ExportedDemonstration, export, export_demonstration, read_column
 
+pytestmark = pytest.mark.release
+
 COMMON_HEADERS = ("Numéro d’adhérent", "État", "E-mail", "Ville", "Notes", "Inscrit pour la saison")
 CLUB_HEADERS = (*COMMON_HEADERS, "Famille", "Responsable légal", "E-mail utilisé pour les envois", "Tarif", "Activités")
 

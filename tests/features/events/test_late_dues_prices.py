@@ -202,6 +202,7 @@ def test_the_check_in_says_why_a_late_member_pays_the_guest_price(app: Applicati
     assert "sa cotisation est en retard" in message.detail
 
 
+@pytest.mark.upgrade
 @pytest.mark.parametrize(("guest_price", "is_kept"), [("member_price", False), ("member_price + 100", True)])
 def test_the_upgrade_keeps_the_rule_only_where_it_may_have_set_a_price(
     tmp_path: Path, guest_price: str, is_kept: bool

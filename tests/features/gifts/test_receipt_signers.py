@@ -86,6 +86,7 @@ def test_a_vacant_office_issues_no_receipt_until_somebody_is_chosen(app, club):
     assert list_signers(app, gifts.issue_receipt(command, "treasurer"))[0][0] == "Bruno Caron"
 
 
+@pytest.mark.upgrade
 @pytest.mark.parametrize(
     ("title", "signs_next"), [("La présidente", "president"), ("Trésorière", "treasurer"), ("Directrice", "president")]
 )
@@ -128,6 +129,7 @@ def test_a_receipt_issued_without_an_image_never_gains_one(app, club):
     assert [signatory.image for signatory in load_printed_signatories(app, receipt_id)] == [None]
 
 
+@pytest.mark.upgrade
 @pytest.mark.parametrize("is_on_server", [False, pytest.param(True, marks=pytest.mark.postgresql)])
 def test_the_upgrade_keeps_a_director_who_signed_only_the_receipts(tmp_path, request, is_on_server):
     issuer = dict.fromkeys(("name", "address", "city", "identifier", "purpose", "quality"), "Club")

@@ -82,6 +82,7 @@ def list_duplicates(unit: WriteUnit, money: NewMoney, *, is_on_statement: bool) 
     return [(duplicate.transaction.id, duplicate.reason) for duplicate in found if duplicate]
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("is_on_statement", [False, True])
 def test_the_search_loses_no_duplicate(
     app: Application, monkeypatch: pytest.MonkeyPatch, is_on_statement: bool

@@ -192,6 +192,7 @@ def test_a_press_release_has_in_bcc_the_journalists_who_accept_it(app: Applicati
     assert [word for word in ("desk@", "Gazette", "Radio", "Inès", "Faure") if word in visible] == []
 
 
+@pytest.mark.release
 def test_a_draft_has_at_most_fifty_addresses(app: Application, tmp_path: Path) -> None:
     others = [f"membre{rank}@example.org" for rank in range(48)]
     for rank, address in enumerate(others):

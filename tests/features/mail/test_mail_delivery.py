@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 
 import keyring
 import pytest
@@ -276,8 +277,10 @@ def test_a_deferred_email_is_retried_for_five_days_then_refused(
 
 
 def test_a_rate_limit_slows_then_pauses_sending_without_counting_an_attempt(
-    app: Application, serve: Serve, clock: FixedClock
+    app: Application, serve: Serve, clock: FixedClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    # The time that an attempt takes is deducted from the next pause.
+    monkeypatch.setattr("secretariat.features.mail.sender.time", SimpleNamespace(monotonic=lambda: 0.0))
     too_many = "451 4.7.1 too many messages, slow down"
     server = serve(rcpt_replies={"deux@asso.example": too_many})
     mailing = write_to(app, "un", "deux", "trois")
@@ -735,6 +738,7 @@ def test_one_email_refused_among_accepted_ones_halts_nothing_and_is_given_up(
     assert app.outbox.bounced_addresses() == {}
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(("has_paid_plan", "first_day_count"), [(False, 300), (True, 302)])
 def test_brevo_gets_300_e_mails_a_day_unless_its_plan_is_paid(
     app: Application,

@@ -114,6 +114,7 @@ def test_any_attachment_is_read_back_unchanged(app: Application, content: bytes)
         assert app.outbox.message_content(row.id).files == (file, file)
 
 
+@pytest.mark.release
 def test_thousands_of_messages_take_no_more_memory_than_hundreds(app: Application) -> None:
     party_id = add_recipient(app, "Abeille", "abeille@asso.example")
 

@@ -176,6 +176,7 @@ def test_blank_proxies_are_shared_by_person(app: Application, club: Club) -> Non
     assert app.proxies.distribute(club.id) == 2
 
 
+@pytest.mark.upgrade
 @pytest.mark.both_databases
 @pytest.mark.parametrize(("has_begun", "standing"), [(True, COUNTS), (False, UNUSED)])
 def test_the_upgrade_counts_by_person_only_in_meetings_that_have_not_begun(

@@ -21,8 +21,6 @@ from tests.helpers.services.accounting_sample import pay
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
 
-pytestmark = pytest.mark.gate
-
 
 @pytest.fixture
 def arthur(app: Application) -> int:

@@ -17,8 +17,6 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
-pytestmark = pytest.mark.gate
-
 
 @pytest.fixture
 def school(window: MainWindow, home: Path) -> MainWindow:

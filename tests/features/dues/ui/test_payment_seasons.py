@@ -34,8 +34,6 @@ from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.money_received import find_debt_boxes, list_ticked_debts, toggle_debts
 
-pytestmark = pytest.mark.gate
-
 
 class ClubWindow(RenewingClub):
     """Hold an empty window on a club whose next season is open."""

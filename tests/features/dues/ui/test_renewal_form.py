@@ -30,8 +30,6 @@ from tests.helpers.ui.page_setup import make_settle, recording_context, show_pag
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
-pytestmark = pytest.mark.gate
-
 _ON_THE_BOX = QPoint(8, 10)
 
 

@@ -60,8 +60,6 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.money_received import list_ticked_debts, toggle_debts
 
-pytestmark = pytest.mark.gate
-
 # The club asks for 130 € a season: 40 from Alice, 25 from Bruno, 65 from the couple, and nothing from Emma.
 RATES = {"Alice": "Normal", "Bruno": "Réduit", "Claire": "Couple", "Denis": "Couple", "Emma": "Gratuit"}
 

@@ -25,7 +25,7 @@ from tests.helpers.services.signers import add_signer
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import open_on_blank_page
 
-pytestmark = [pytest.mark.gate, pytest.mark.leaves_home]
+pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture

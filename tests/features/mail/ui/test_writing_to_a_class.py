@@ -22,8 +22,6 @@ from tests.helpers.families import add_person
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
-pytestmark = pytest.mark.gate
-
 
 @pytest.fixture
 def composer(window: MainWindow, user: SimulatedUser, home: Path) -> MailComposerPage:

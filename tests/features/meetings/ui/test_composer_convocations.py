@@ -34,7 +34,7 @@ from tests.helpers.ui.page_setup import new_file, recording_context
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import home
 
-pytestmark = [pytest.mark.gate, pytest.mark.leaves_home]
+pytestmark = pytest.mark.leaves_home
 __all__ = ["home"]
 
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))

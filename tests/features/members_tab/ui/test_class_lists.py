@@ -18,8 +18,6 @@ from tests.helpers.dance_club import DanceClub
 from tests.helpers.families import add_person
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
 
-pytestmark = pytest.mark.gate
-
 
 @pytest.fixture
 def club(app: Application) -> DanceClub:

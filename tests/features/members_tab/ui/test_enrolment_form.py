@@ -29,8 +29,6 @@ from tests.helpers.enrolments import load_enrolment
 from tests.helpers.families import add_person
 from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
 
-pytestmark = pytest.mark.gate
-
 
 class Screen:
     """Drive the members tab with the mouse, and count the clicks."""
