@@ -2,16 +2,19 @@
 
 from datetime import date
 from decimal import Decimal
+from functools import partial
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.queries.registrations import load_registration_rows
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.events import draft
+from tests.helpers.sql_statements import count_statements
 
 pytestmark = pytest.mark.both_databases
 
@@ -47,3 +50,14 @@ def test_joining_dates_are_ignored_for_an_event_older_than_the_list(app: Applica
     karim = add_person(app, "Karim Amar", joined_on=app.today)
 
     assert register(app, karim, date(2026, 6, 20)) == (20, True)
+
+
+def test_events_older_than_the_dues_are_read_without_a_statement_for_each_day(app: Application) -> None:
+    RenewingClub(app).go_to(date(2026, 9, 10))
+    karim = add_person(app, "Karim Amar", joined_on=date(2025, 9, 1))
+    days = [date(2024, 6, day) for day in range(1, 9)]
+    assert {register(app, karim, day) for day in days} == {(20, True)}
+
+    read_all = partial(app.store.query, load_registration_rows, None)
+    assert max(count_statements(app, read_all).values()) < len(days) / 2
+    assert [bool(row.member_number) for row in read_all()] == [True] * len(days)

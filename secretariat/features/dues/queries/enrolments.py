@@ -7,6 +7,7 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, Date, bindparam, exists, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.db.remembered_reads import read_once
 from secretariat.db.statement_cache import Query, alias, cache_statement
 from secretariat.features.dues.models import ActivityChange, Campaign, Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.rules.class_changes import ClassChange
@@ -32,6 +33,12 @@ def is_not_enrolled(year: int, *, with_cancelled: bool = False) -> ColumnElement
     if with_cancelled:
         enrolled = enrolled.where(~exists().where(Due.id == Enrolment.due_id, Due.cancelled_on.is_not(None)))
     return ~enrolled
+
+
+@read_once(Enrolment)
+def has_enrolments(session: Session, year: int) -> bool:
+    """Return whether anybody was enrolled for the season that starts in ``year``."""
+    return bool(session.scalar(select(exists().where(Enrolment.year == year))))
 
 
 def load_later_joiner_ids(session: Session, year: int, called_by: date | None = None) -> frozenset[int]:

@@ -6,11 +6,12 @@ from datetime import UTC, date, datetime
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_year_starting_in
+from secretariat.features.dues.queries.enrolments import has_enrolments
 from secretariat.features.members.queries.membership_history_completeness import (
     load_list_entry_date,
     precedes_member_list,
 )
-from secretariat.features.members.queries.season_members import MemberFinder, load_members_on
+from secretariat.features.members.queries.season_members import MemberFinder, load_common_season, load_members_on
 from secretariat.features.members.rules.members import State
 from secretariat.features.members.season_rows import SeasonMember
 
@@ -60,7 +61,8 @@ def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonM
     A joining date counts as chosen by the user if it precedes the day on which the list of members was entered. Nobody
     is left out if the event's season has no enrolment.
     """
-    if not any(member.joins_later for member in arrivals.values()):
+    has_later_joiner = any(member.joins_later for member in arrivals.values())
+    if not (has_later_joiner and has_enrolments(session, load_common_season(session, day).year)):
         return arrivals
 
     remaining = {}
@@ -69,9 +71,7 @@ def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonM
         is_date_chosen = member.joined_on is not None and member.joined_on < entered_on
         if not (member.joins_later and is_date_chosen):
             remaining[party_id] = member
-    if remaining == arrivals or any(member.is_enrolled for member in load_members_on(session, day).values()):
-        return remaining
-    return arrivals
+    return remaining
 
 
 def _load_list_entry_date(session: Session, event_day: date, *, max_years_later: int) -> date:
