@@ -29,6 +29,8 @@ from tests.helpers.encrypted_files import encrypt_file
 from tests.helpers.postgresql import execute_on
 from tests.helpers.shared_association import create_club
 
+pytestmark = pytest.mark.release
+
 
 class Computer:
     """Open ``target`` with this computer's settings, a day later each time."""

@@ -337,6 +337,7 @@ def test_closing_an_altered_file_reports_damage_rather_than_a_full_disk(app: App
         altered.close()
 
 
+@pytest.mark.release
 def test_new_backup_is_kept_when_the_clock_was_set_back(app: Application, clock: FixedClock) -> None:
     for day in range(30):
         _save_template(app, f"{day}")
@@ -350,6 +351,7 @@ def test_new_backup_is_kept_when_the_clock_was_set_back(app: Application, clock:
     assert backup.path in [backup.path for backup in app.backups()]
 
 
+@pytest.mark.release
 def test_manual_backup_is_not_removed_by_later_automatic_backups(
     app: Application, tmp_path: Path, clock: FixedClock
 ) -> None:

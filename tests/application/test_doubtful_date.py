@@ -27,6 +27,8 @@ from tests.helpers.shared_association import Volunteer, create_club, list_amount
 from tests.helpers.shifted_clock import move_system_clock
 from tests.helpers.version_1_2_0 import unpack_file
 
+pytestmark = pytest.mark.release
+
 SETTINGS = Settings(actor="Marie", seat="marie")
 YEAR = timedelta(days=365)
 

@@ -16,6 +16,7 @@ from secretariat.core.workstation_settings import Settings
 from tests.helpers.shared_association import create_club, list_amounts, pay
 
 
+@pytest.mark.release
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows does not rename a folder that has an open file")
 @pytest.mark.parametrize(
     "action",

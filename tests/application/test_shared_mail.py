@@ -28,7 +28,7 @@ from tests.helpers.services.mail_sample import add_association, add_recipient, b
 from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.shared_association import Volunteer, pay
 
-pytestmark = pytest.mark.gate
+pytestmark = pytest.mark.release
 
 
 def _queue(app: Application, *names: str) -> int:

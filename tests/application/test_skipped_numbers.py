@@ -25,6 +25,8 @@ from tests.helpers.services.dues_letters_sample import create_debtors
 from tests.helpers.shared_association import Volunteer
 from tests.helpers.versions import create_small_association, open_as
 
+pytestmark = pytest.mark.release
+
 NOW = datetime(2027, 6, 1, 12)
 UNKNOWN_NUMBERS = "pas les mêmes numéros"
 

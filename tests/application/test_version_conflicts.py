@@ -109,6 +109,7 @@ def test_change_undone_in_between_causes_no_conflict(app: Application) -> None:
         assert (row.name, row.position) == ("Écoles", 4)
 
 
+@pytest.mark.release
 def test_poll_delivers_every_commit_of_others_in_order_after_a_local_action(app: Application) -> None:
     """Test a laptop that wakes up, and whose user acts before the window has polled."""
     with other_workstation(app) as other:

@@ -11,7 +11,7 @@ import pytest
 from tests.helpers.cli.runner import Run
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list
 
-pytestmark = pytest.mark.gate
+pytestmark = pytest.mark.release
 
 PAHEKO = Path(__file__).parents[1] / "data/paheko"
 LIST = """Nom;Prénom;Adresse;CP;Tarif;Payé

@@ -9,6 +9,8 @@ import pytest
 from tests.helpers.cli.runner import Run
 from tests.helpers.versions import create_small_association
 
+pytestmark = pytest.mark.release
+
 
 @pytest.mark.parametrize("command", ["privacy wipe", "register forget", "mail send", "mail refusals", "decrypt"])
 def test_a_reader_is_told_whom_to_ask(run: Run, tmp_path: Path, command: str) -> None:

@@ -43,6 +43,7 @@ def test_lines_are_normalised_as_the_post_asks(typed: str, line: str) -> None:
     assert normalize_address_line(typed) == line
 
 
+@pytest.mark.release
 @given(st.text())
 def test_normalised_lines_hold_capitals_digits_and_single_spaces_only(text: str) -> None:
     line = normalize_address_line(text)

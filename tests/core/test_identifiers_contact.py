@@ -112,6 +112,7 @@ def test_a_french_number_is_kept_in_its_international_form(typed: str) -> None:
     assert check_phone(typed) == "+33549000000"
 
 
+@pytest.mark.release
 @settings(max_examples=600)
 @given(st.from_regex(phone_validation._PLAIN_PHONE, fullmatch=True))
 def test_plain_numbers_are_valid_for_the_library(number: str) -> None:

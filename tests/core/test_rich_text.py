@@ -12,6 +12,7 @@ from tests.helpers.rich_text import DOCUMENTS, describe_parts
 pytestmark = pytest.mark.quick
 
 
+@pytest.mark.release
 @settings(max_examples=200)
 @given(DOCUMENTS)
 def test_no_character_style_link_or_level_is_lost_or_added(parts: list[MarkdownPart]) -> None:

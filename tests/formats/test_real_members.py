@@ -160,7 +160,7 @@ def _iter_cell_outcomes(path: Path, columns: list[tuple[str, list[str]]]) -> Ite
             yield header, cell, outcome
 
 
-@pytest.mark.gate
+@pytest.mark.release
 @needs_real_files("real member lists with their expected columns")
 @pytest.mark.parametrize("folder", ["members", "more-members"])
 def test_the_cells_of_real_lists_arrive_in_their_fields(folder: str) -> None:

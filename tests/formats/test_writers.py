@@ -152,6 +152,7 @@ def tables(draw: st.DrawFn) -> tuple[list[str], list[list[Value]]]:
     return headers, draw(st.lists(row, min_size=1, max_size=6))
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("extension", [".csv", ".xlsx", ".ods"])
 @settings(
     max_examples=60, deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture]

@@ -13,6 +13,8 @@ from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.logos import BURGUNDY, draw_logo, draw_noise, encode_picture
 
+pytestmark = pytest.mark.release
+
 
 def weigh_in_email(logo: bytes | None, signatures: list[bytes | None]) -> int:
     signatories = tuple(DocumentSignatory(role="Présidente", name="Anne Roy", image=image) for image in signatures)

@@ -39,6 +39,8 @@ from tests.helpers.services import evoting_sample
 from tests.helpers.services.holding import name_chair
 from tests.helpers.setup_cache import skip_file_checks
 
+pytestmark = pytest.mark.release
+
 Table = dict[str, Any]
 
 ASSEMBLIES = tomllib.loads(Path(__file__).with_name("assemblies.toml").read_text("utf-8"))["assembly"]

@@ -109,6 +109,7 @@ def test_group_corrected_by_hand_survives_a_reimport_of_the_old_list(
     assert read_groups(app) == GROUPS | {"Kaori": "Bureau Veritas"}
 
 
+@pytest.mark.release
 def test_an_imported_holding_heads_its_subsidiaries(
     app: Application, member_ids: dict[str, int], tmp_path: Path
 ) -> None:

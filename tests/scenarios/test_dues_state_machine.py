@@ -52,6 +52,8 @@ from tests.helpers.services.online_orders import (
 from tests.helpers.services.season_model import FAMILY, FIRST_PRICES, PIANO, SPOUSES, Choices, ModelPayment, SeasonModel
 from tests.helpers.services.season_screens import check_screens_agree
 
+pytestmark = pytest.mark.release
+
 NAMES = st.sampled_from(sorted(SPOUSES))
 RATES = st.sampled_from([FAMILY, "Adulte", "Enfant"])
 SEASONS_AHEAD = st.sampled_from([0, 1])

@@ -20,6 +20,8 @@ from tests.helpers.services.online_club import Club
 from tests.helpers.setup_cache import skip_file_checks
 from tests.helpers.stress_rounds import rounds
 
+pytestmark = pytest.mark.release
+
 NAMES = ("Marc Leroy", "Karim Said", "Rose Noel", "Odile Garnier", "Theo Quentin", "Sonia Vidal")
 RATES = {"Adulte": 120, "Enfant": 80}
 ACTIVITIES = {"": 0, "Judo": 150, "Danse": 95}

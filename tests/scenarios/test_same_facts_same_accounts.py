@@ -49,12 +49,12 @@ SEEDS = sorted({*range(rounds(40, 200)), *REGRESSION_SEEDS})
 pytestmark = pytest.mark.gate
 
 
-def parametrize_seeds(*, gate: tuple[int, int]) -> pytest.MarkDecorator:
-    """Run a test with two seeds in the gate, and with the others before a release.
+def parametrize_seeds(*, gate: int) -> pytest.MarkDecorator:
+    """Run a test with one seed in the gate, and with the others before a release.
 
-    A seed also chooses the bookkeeping. 0 and 3, like 1 and 2, differ in both the basis and the closing day.
+    A seed also chooses the bookkeeping, so the tests take 0 to 3 in turn.
     """
-    seeds = [seed if seed in gate else pytest.param(seed, marks=pytest.mark.release) for seed in SEEDS]
+    seeds = [seed if seed == gate else pytest.param(seed, marks=pytest.mark.release) for seed in SEEDS]
     return pytest.mark.parametrize("seed", seeds)
 
 
@@ -91,7 +91,7 @@ def check_same_figures(
     check_positions(careless_treasurer)
 
 
-@parametrize_seeds(gate=(0, 3))
+@parametrize_seeds(gate=0)
 def test_facts_entered_late_give_the_same_accounts_as_facts_entered_on_time(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -103,7 +103,7 @@ def test_facts_entered_late_give_the_same_accounts_as_facts_entered_on_time(
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(1, 2))
+@parametrize_seeds(gate=1)
 def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -115,7 +115,7 @@ def test_corrected_mistakes_give_the_same_accounts_as_correct_entries(
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(0, 3))
+@parametrize_seeds(gate=3)
 def test_family_discounts_entered_late_give_the_same_accounts_as_on_time(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -128,7 +128,7 @@ def test_family_discounts_entered_late_give_the_same_accounts_as_on_time(
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(1, 2))
+@parametrize_seeds(gate=2)
 def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -141,7 +141,7 @@ def test_corrected_mistakes_give_the_same_family_discounts_as_correct_entries(
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(0, 3))
+@parametrize_seeds(gate=0)
 def test_classes_stopped_merged_and_replaced_late_give_the_same_accounts_as_on_time(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -154,7 +154,7 @@ def test_classes_stopped_merged_and_replaced_late_give_the_same_accounts_as_on_t
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(1, 2))
+@parametrize_seeds(gate=1)
 def test_mistakes_corrected_after_classes_changed_give_the_same_accounts_as_correct_entries(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -167,7 +167,7 @@ def test_mistakes_corrected_after_classes_changed_give_the_same_accounts_as_corr
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(1, 2))
+@parametrize_seeds(gate=2)
 def test_a_wrong_rate_in_a_family_that_pays_together_gives_the_same_accounts_once_corrected(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -180,7 +180,7 @@ def test_a_wrong_rate_in_a_family_that_pays_together_gives_the_same_accounts_onc
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(0, 3))
+@parametrize_seeds(gate=3)
 def test_corrections_after_a_lock_leave_the_locked_years_and_give_the_same_final_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -192,7 +192,7 @@ def test_corrections_after_a_lock_leave_the_locked_years_and_give_the_same_final
     check_same_figures(careful_treasurer, careless_treasurer, read_final_figures)
 
 
-@parametrize_seeds(gate=(1, 2))
+@parametrize_seeds(gate=1)
 def test_invoices_without_vat_issued_at_the_end_give_the_same_accounts_for_each_year(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -204,7 +204,7 @@ def test_invoices_without_vat_issued_at_the_end_give_the_same_accounts_for_each_
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(0, 3))
+@parametrize_seeds(gate=0)
 def test_invoices_issued_late_give_the_same_final_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -216,7 +216,7 @@ def test_invoices_issued_late_give_the_same_final_accounts(
     check_same_figures(careful_treasurer, careless_treasurer, read_final_figures)
 
 
-@parametrize_seeds(gate=(1, 2))
+@parametrize_seeds(gate=2)
 def test_invoices_corrected_by_credit_notes_after_a_lock_give_the_same_final_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -228,7 +228,7 @@ def test_invoices_corrected_by_credit_notes_after_a_lock_give_the_same_final_acc
     check_same_figures(careful_treasurer, careless_treasurer, read_final_figures)
 
 
-@parametrize_seeds(gate=(0, 3))
+@parametrize_seeds(gate=3)
 def test_income_corrected_into_dues_gives_the_same_accounts_as_payments(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:
@@ -240,7 +240,7 @@ def test_income_corrected_into_dues_gives_the_same_accounts_as_payments(
     check_same_figures(careful_treasurer, careless_treasurer)
 
 
-@parametrize_seeds(gate=(1, 2))
+@parametrize_seeds(gate=1)
 def test_any_order_of_files_gives_the_same_accounts(
     careful_treasurer: Treasurer, careless_treasurer: Treasurer, seed: int
 ) -> None:

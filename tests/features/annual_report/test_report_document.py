@@ -99,6 +99,7 @@ def test_many_different_events_are_grouped_by_kind(app: Application) -> None:
     assert "Sorties (26 événements). Étape 1 (1er octobre), Lac 2 (2 octobre)" in read_pdf_text(app)
 
 
+@pytest.mark.release
 def test_chapters_are_added_renamed_moved_left_out_and_deleted(app: Application) -> None:
     first = app.annual_report.add_chapter(YEAR)
     second = app.annual_report.add_chapter(YEAR, after=first)
@@ -160,6 +161,7 @@ def test_a_file_that_is_no_image_is_refused_as_a_cover(app: Application, tmp_pat
         app.annual_report.set_cover(YEAR, wrong)
 
 
+@pytest.mark.release
 def test_the_table_of_contents_gives_the_page_on_which_each_chapter_starts(app: Application) -> None:
     for number in range(1, 36):  # more than the page of key figures has room for
         key = app.annual_report.add_chapter(YEAR)

@@ -33,6 +33,7 @@ def test_a_switch_is_kept_in_the_file_and_can_be_undone(run: Run, file: Path) ->
     assert list_switched_off(run, file) == ["gifts"]
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("name", "command"),
     [

@@ -139,6 +139,7 @@ def test_dues_of_a_season_add_up_to_its_totals(exported: ExportedDemonstration, 
     assert f"Comptes/{season.label}/Opérations.xlsx" in exported.files
 
 
+@pytest.mark.release
 def test_list_of_rates_marks_a_rate_per_household(tmp_path: Path) -> None:
     club = new_association(tmp_path / "club.secretariat", Settings())
     with closing(club.store):

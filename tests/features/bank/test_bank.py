@@ -384,6 +384,7 @@ def test_the_encoding_and_extension_of_a_file_do_not_change_its_lines(bank: Appl
     assert take(bank, text, "releve.ofx").added_count == 0
 
 
+@pytest.mark.release
 def test_a_long_file_is_read_in_blocks_and_its_overlap_with_a_later_file_is_stored_as_one_range(
     bank: Application,
 ) -> None:

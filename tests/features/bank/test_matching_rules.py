@@ -277,7 +277,7 @@ def test_every_proposal_adds_up_to_its_line_and_gives_four_reasons_at_most() -> 
             assert 0 < len([format_match_clue(clue, "EUR") for clue in proposal.clues]) <= 4
 
 
-@pytest.mark.gate
+@pytest.mark.release
 def test_the_first_proposal_is_right_for_nine_lines_in_ten_and_a_certain_one_is_never_wrong() -> None:
     scores = score_matching(range(100 if os.environ.get("SECRETARIAT_PROOFS") else 10))
     assert scores["wrong"] == 0

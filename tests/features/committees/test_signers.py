@@ -99,6 +99,7 @@ def test_a_vacant_office_is_not_given_away_but_a_director_may_sign(founded: Appl
     assert list_signers(founded) == []
 
 
+@pytest.mark.release
 def test_a_director_of_1_2_0_without_a_record_still_signs_with_her_image(tmp_path: Path) -> None:
     file = unpack_file(
         "cluster",
@@ -112,6 +113,7 @@ def test_a_director_of_1_2_0_without_a_record_still_signs_with_her_image(tmp_pat
     assert signer.signature
 
 
+@pytest.mark.release
 def test_a_president_whose_death_1_2_0_recorded_signs_only_before_it(tmp_path: Path) -> None:
     file = unpack_file(
         "club",
@@ -177,6 +179,7 @@ def test_a_merge_leaves_one_signer_with_the_image_that_exists(founded: Applicati
     assert founded.association.signers() == before
 
 
+@pytest.mark.release
 def test_a_president_of_1_2_0_stops_signing_with_her_mandate_whatever_her_title_was(tmp_path: Path) -> None:
     file = unpack_file("club", tmp_path, "UPDATE signatory SET name = 'Hélène Barreau', title = 'Pour le bureau'")
     with closing(Application(Store.open(file))) as app:

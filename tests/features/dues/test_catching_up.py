@@ -120,6 +120,7 @@ def test_a_season_entered_on_time_gives_the_reference_figures(app: Application) 
     assert read_season(app, 2027) == following
 
 
+@pytest.mark.release
 def test_a_past_season_caught_up_first_has_the_figures_of_one_entered_on_time(app: Application) -> None:
     create_file(app)
     price_past_season(app)
@@ -132,6 +133,7 @@ def test_a_past_season_caught_up_first_has_the_figures_of_one_entered_on_time(ap
     assert read_season(app, 2027) == following
 
 
+@pytest.mark.release
 def test_a_past_season_caught_up_after_adding_the_members_has_the_same_figures(app: Application) -> None:
     create_file(app)
     price_past_season(app)

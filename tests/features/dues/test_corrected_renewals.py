@@ -12,6 +12,8 @@ from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMeth
 from tests.helpers.histories.facts import Enrol, Fact, Join, Leave, OpenSeason, Pay
 from tests.helpers.histories.treasurer import FIRST_DAY, RENEWAL_DAY, Bookkeeping, Treasurer
 
+pytestmark = pytest.mark.release
+
 OCTOBER = date(2027, 10, 5)
 DECEMBER_END = date(2027, 12, 31)
 JANUARY = date(2028, 1, 20)

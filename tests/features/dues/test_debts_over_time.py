@@ -207,6 +207,7 @@ EVENTS = st.lists(
 )
 
 
+@pytest.mark.release
 @settings(max_examples=3, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(events=EVENTS)
 @example(events=[RandomEvent("undo", 0, 1, 1), RandomEvent("pay", 0, 1, 1), RandomEvent("call", 0, 1, 1)])

@@ -298,6 +298,7 @@ def test_giving_up_a_paid_due_of_a_locked_year_changes_only_the_open_one(app: Ap
     assert read_latest_due(app, club.anne) == (0, 0, 40)
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("details", [{}, HELD_CHEQUE], ids=["transfer", "held cheque"])
 @pytest.mark.parametrize("right_on", [None, date(2027, 8, 20), OCTOBER], ids=["never", "before", "during"])
 def test_correcting_a_departure_before_a_partly_paid_season_equals_recording_it_right(

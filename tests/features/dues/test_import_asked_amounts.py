@@ -118,6 +118,7 @@ def test_the_column_that_explains_the_prices_is_preferred_to_another_such_as_bel
     }
 
 
+@pytest.mark.release
 def test_no_price_is_proposed_for_an_activity_whose_price_varies_with_the_rate(app: Application) -> None:
     preview = app.imports.import_file(DANCE, dry_run=True)
     assert {question.proposed_amount for question in preview.rate_questions} == {15}

@@ -22,6 +22,8 @@ from secretariat.features.members.rows import ExistingMember
 from secretariat.features.members.rules.members import Purpose, State
 from tests.helpers.club import create_club
 
+pytestmark = pytest.mark.release
+
 RATES = (Rate(name="Adulte", amount=Decimal(60)), Rate(name="Enfant", amount=Decimal(40)))
 HEADER = "Nom;Prénom;Né(e) le;Tarif;Adresse;CP;Ville;Tél;Mère;Mail mère;Mail père;Niveau\n"
 EARLIER = HEADER + (

@@ -355,6 +355,7 @@ def test_newcomer_in_a_renewing_household_does_not_bring_her_discount_to_its_rat
     assert club.dues(2027) == [(115, 115)]
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(("listed", "received"), [(20, 30), (30, 40), (40, 40)])
 def test_credit_from_last_season_is_not_mistaken_for_a_listed_payment(club: Club, listed: int, received: int) -> None:
     app = club.app
@@ -406,6 +407,7 @@ def test_first_imported_rates_replace_the_default_category_unless_it_is_needed(
     assert len(app.members.categories()) == 1
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("is_typed_on_record", [False, True], ids=["in the enrolment", "on the record"])
 def test_a_discount_typed_for_one_season_is_not_proposed_for_later_ones_even_after_an_import(
     club: Club, is_typed_on_record: bool

@@ -20,6 +20,8 @@ from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, import_members_list
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.release
+
 TWENTY = Discount(amount=Decimal(20))
 ROUX = "Roux Léa Enfant 80, Roux Tom Enfant 60"
 PETIT = "Petit Yanis Enfant 80, Petit Karim Adulte 100"  # the dearer one has the discount

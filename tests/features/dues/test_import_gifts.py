@@ -14,6 +14,8 @@ from tests.helpers.dues_sheets import create_school, format_dues, write_sheet
 from tests.helpers.services.accounting_sample import pay
 from tests.helpers.services.privacy_sample import find_person
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture(autouse=True)
 def _two_adults(app: Application, tmp_path: Path) -> None:

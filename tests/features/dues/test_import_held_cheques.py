@@ -10,6 +10,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.member_import.text import format_import_totals, format_totals_detail
 from tests.helpers.dues_sheets import create_school, import_as_proposed, write_sheet
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture(autouse=True)
 def school_in_january(app: Application, clock: FixedClock) -> None:

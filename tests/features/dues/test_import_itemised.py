@@ -22,6 +22,8 @@ from tests.helpers.dues_sheets import (
     write_sheet,
 )
 
+pytestmark = pytest.mark.release
+
 # Each sheet gives its headers, its lines, and what each member is asked and has paid.
 SHEETS = {
     "numbered activities": ("Tarif;Activité 1;Choix B", "Adulte;Piano;Danse|Enfant;Danse + piano;", "300/0 280/0"),

@@ -14,6 +14,8 @@ from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.models import ImportMapping
 from tests.helpers.dues_sheets import create_school, format_dues, write_sheet
 
+pytestmark = pytest.mark.release
+
 PAYMENTS = "Date;Nom;Prénom;Montant;Mode\n12/09/2026;Roy;Anne;60;Chèque\n13/09/2026;Blin;Luc;25;Espèces"
 
 

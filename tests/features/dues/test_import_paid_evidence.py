@@ -8,6 +8,8 @@ from secretariat.application.facade import Application
 from secretariat.features.member_import.rows import ImportAnswers
 from tests.helpers.dues_sheets import create_school, format_dues, write_sheet
 
+pytestmark = pytest.mark.release
+
 # Each sheet gives its headers after « Total dû », its lines, what is asked and paid, and its number of questions.
 SHEETS = {
     "ticked means": ("Chèque;Espèces;Payé", "80;x;;non|80;;x;oui|80;x;;", "80/0 80/80 80/0", 0),

@@ -177,6 +177,7 @@ def test_orders_with_instalments_count_only_what_the_list_of_payments_shows_even
     assert club.figures() == {"HelloAsso": 90, "Cotisations": 80, "Dons": 10}
 
 
+@pytest.mark.release
 def test_awaited_instalments_count_once_around_an_erasure(club: Club) -> None:
     club.import_members(IN_THREE, payments=PaymentAnswers(has_instalments=True))
     club.import_payments(IN_THREE._replace(instalments=IN_THREE.instalments[:1]))

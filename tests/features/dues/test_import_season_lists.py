@@ -121,6 +121,7 @@ def test_kept_class_is_announced_for_the_next_season_with_english_screens(club):
         assert "Activities: Karaté → Judo, from next season on" in line.changes
 
 
+@pytest.mark.release
 def test_preview_gathers_a_forms_question_and_shows_the_effect_of_its_answer(club):
     party_id = club.add_adult("Marc", "Leroy")
     club.app.dues.record_payment(

@@ -80,6 +80,7 @@ def test_a_merge_from_next_season_leaves_this_one(club: DanceClub) -> None:
     assert club.renewal() == 270
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(("choice", "asked"), [(None, 570), (0, 270)], ids=["both prices", "mistake"])
 def test_a_pupil_in_both_classes_is_asked_about(club: DanceClub, choice: int | None, asked: int) -> None:
     club.change_bea(add=club.eveil)
@@ -95,6 +96,7 @@ def test_a_pupil_in_both_classes_is_asked_about(club: DanceClub, choice: int | N
     assert club.asked() == {2026: asked - 50}
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("absorbs_jazz", [True, False])
 def test_a_pupil_who_changed_from_one_merged_class_to_the_other_keeps_her_due(
     club: DanceClub, absorbs_jazz: bool

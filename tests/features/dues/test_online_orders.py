@@ -38,6 +38,8 @@ from tests.helpers.services.online_orders import (
 from tests.helpers.services.privacy_sample import find_values_in_tables
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.release
+
 DAY = date(2026, 9, 14)
 OCTOBER = date(2026, 10, 14)
 NOVEMBER = date(2026, 11, 14)

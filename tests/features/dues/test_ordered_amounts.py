@@ -21,6 +21,8 @@ from tests.helpers.services.online_orders import OrderedMember, SampleOrder, bui
 from tests.helpers.services.privacy_sample import find_values_in_tables
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.release
+
 DAY = date(2026, 9, 14)
 RATES = {
     name: RateAnswer(name=name, amount=Decimal(price))

@@ -19,6 +19,8 @@ from tests.helpers.services.bank_sample import accept_first_proposals, import_ba
 from tests.helpers.services.marked_club import OCTOBER, MarkedClub
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 
+pytestmark = pytest.mark.release
+
 SEPTEMBER = date(2026, 9, 15)
 NOVEMBER = date(2026, 11, 1)
 NEXT_SEPTEMBER = date(2027, 9, 10)

@@ -213,6 +213,7 @@ def test_an_amount_set_by_hand_rises_by_the_price_of_an_added_class(club: DanceC
     assert club.asked() == {2026: 370}  # 170 + Éveil 200
 
 
+@pytest.mark.release
 def test_an_amount_set_by_hand_comes_back_when_a_class_added_by_mistake_is_erased(club: DanceClub) -> None:
     set_due_by_hand(club, Decimal(170))
     club.go_to(date(2027, 2, 1))

@@ -6,6 +6,8 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from secretariat.shell.cli.main import build_parser
 from tests.helpers.cli.runner import Run
 from tests.helpers.cli.scales import run_json
@@ -98,6 +100,7 @@ def test_a_year_that_is_not_called_lists_the_members_enrolled_for_it(run: Run, d
     assert row.keys() == first.keys()
 
 
+@pytest.mark.release
 def test_a_price_stays_never_reduced_until_marked_as_reducible(run: Run, tmp_path: Path) -> None:
     club = tmp_path / "club.secretariat"
     run("new", club, "--name", "Club", "--members", "persons", "--rate", "Licence=20")

@@ -9,6 +9,8 @@ from secretariat.features.member_import.rows import ImportReport
 from tests.helpers.family_club import FamilyClub
 from tests.helpers.services.online_orders import import_members_list
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def club(app: Application) -> FamilyClub:

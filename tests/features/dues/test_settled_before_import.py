@@ -18,6 +18,8 @@ from tests.helpers.families import add_person
 from tests.helpers.services.marked_club import MEMBERS_LIST, OCTOBER, MarkedClub
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def club(app: Application, tmp_path: Path) -> MarkedClub:

@@ -29,7 +29,7 @@ from tests.helpers.services.bank_sample import accept_first_proposals, import_ba
 from tests.helpers.services.siblings import JOINED_ON, MARCH, PAID_ON, SEASON, Siblings, is_only_for_payer
 from tests.helpers.tables import assert_undoable
 
-pytestmark = pytest.mark.both_databases
+pytestmark = [pytest.mark.release, pytest.mark.both_databases]
 
 NEXT_OCTOBER = date(2027, 10, 5)
 

@@ -158,6 +158,7 @@ def test_no_missed_weeks_are_offered_in_the_first_month_or_beside_a_rule_for_lat
     assert not club.app.dues.quote_enrolment(command).lowerings
 
 
+@pytest.mark.release
 def test_a_newcomer_from_the_waiting_list_pays_only_the_weeks_that_she_takes(app: Application, club: DanceClub) -> None:
     set_price(club, "Jazz", 210)
     schedule_class(club, club.jazz, 2)
@@ -301,6 +302,7 @@ def test_closing_a_class_offers_to_empty_its_waiting_list(app: Application, club
     assert app.dues.waiting_pupils() == ()
 
 
+@pytest.mark.release
 def test_the_commands_stop_and_merge_classes(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     members = tmp_path / "members.csv"

@@ -64,6 +64,7 @@ def test_letters_call_it_a_supplement(app: Application, club: DanceClub) -> None
     assert "l’activité Jazz et le supplément Licence" in renewal
 
 
+@pytest.mark.release
 def test_an_export_of_members_brings_it_back_as_a_supplement(
     app: Application, club: DanceClub, run: Run, tmp_path: Path
 ) -> None:
@@ -81,6 +82,7 @@ def test_an_export_of_members_brings_it_back_as_a_supplement(
     }
 
 
+@pytest.mark.release
 def test_commands_create_import_and_mark_supplements(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     members = tmp_path / "liste.csv"

@@ -118,6 +118,7 @@ def test_a_pupil_who_waits_to_change_class_keeps_her_place(app: Application, clu
     assert club.list_waiting() == ["Léa Roy"]
 
 
+@pytest.mark.release
 @pytest.mark.both_databases
 def test_home_names_the_first_who_waits_until_she_is_enrolled(app: Application, club: FullClub) -> None:
     set_prorata(app, Prorata.MONTH)
@@ -333,6 +334,7 @@ def test_a_class_that_is_waited_for_can_be_removed(app: Application, club: FullC
     assert not club.list_waiting()
 
 
+@pytest.mark.release
 def test_the_command_lists_adds_and_removes(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     members = tmp_path / "liste.csv"

@@ -18,6 +18,8 @@ from tests.helpers.services.privacy_sample import find_person, find_values_in_ta
 from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, build_tickets
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.release
+
 DAY = date(2026, 10, 2)
 COUPLE = SampleOrder(60, DAY, "Anne Aubry", [OrderedMember(name, "Repas", 25) for name in ("Anne Aubry", "Luc Aubry")])
 DONOR = SampleOrder(63, DAY, "Rémi Salle", [OrderedMember("Rémi Salle", "Repas", 25)], gift=15)

@@ -38,6 +38,7 @@ def test_there_is_nothing_to_declare_without_tax_receipts(run: Run, file: Path) 
     assert (declaration["count"], declaration["deadline"]) == (0, "2027-05-04")
 
 
+@pytest.mark.release
 def test_a_gift_is_lowered_by_a_refund_and_not_by_an_expense(run: Run, file: Path) -> None:
     assert "finance refund" in run("--db", file, "finance", "expense", *GIFT).err
 

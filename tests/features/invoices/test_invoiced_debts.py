@@ -456,6 +456,7 @@ def test_removing_a_departure_restores_the_due_whose_invoice_it_credited(
     assert dues == {2026: (600, False), 2027: (600, False)}
 
 
+@pytest.mark.release
 def test_undoing_a_merge_names_the_invoice_to_issue_again(app: Application, members: dict[str, int]) -> None:
     issue(app, members["Écume"])
     issue(app, members["Horizon"])

@@ -106,6 +106,7 @@ def test_the_tax_is_taken_out_of_what_is_owed(total: str, taxation: Taxation, co
     assert compute_net_amounts([Decimal(total)], Decimal(0), taxation, get_currency(code)) == (Decimal(net),)
 
 
+@pytest.mark.release
 @given(st.lists(st.decimals(-100, 1000, places=2), min_size=1, max_size=5), st.sampled_from(Taxation))
 def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxation: Taxation) -> None:
     euro = get_currency("EUR")
@@ -189,6 +190,7 @@ def assert_credit_note_wording(notes: Correspondence, members: dict[str, int]) -
             assert "Comment payer" not in text
 
 
+@pytest.mark.release
 def test_every_kind_of_member_gets_the_right_wording_on_an_invoice_in_euros_and_its_credit_note(
     app: Application,
 ) -> None:
@@ -213,6 +215,7 @@ def test_every_kind_of_member_gets_the_right_wording_on_an_invoice_in_euros_and_
             assert "40 €" not in text
 
 
+@pytest.mark.release
 def test_every_kind_of_member_gets_the_right_wording_on_an_invoice_in_francs_and_its_credit_note(
     app: Application,
 ) -> None:
@@ -851,6 +854,7 @@ def test_no_invoice_or_receipt_asks_for_what_held_cheques_cover(
         assert "Comment payer" not in text
 
 
+@pytest.mark.release
 def test_full_export_holds_the_invoices_when_their_feature_is_off(
     app: Application, members: dict[str, int], tmp_path: Path
 ) -> None:

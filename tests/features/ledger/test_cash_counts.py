@@ -88,6 +88,7 @@ def test_a_count_is_refused_before_the_opening_balance_in_the_future_and_in_a_lo
         assert set(refusal.value.errors) == {"counted_on"}
 
 
+@pytest.mark.release
 def test_the_command_shows_the_gap_and_records_it_with_an_option(run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     run("new", file, "--name", "Club")

@@ -146,6 +146,7 @@ def test_the_second_user_who_pays_a_bill_waits_and_is_refused(
     assert read_balances(book) == {"Banque": -600}
 
 
+@pytest.mark.release
 def test_finance_commands_record_a_year_with_custom_accounts_and_categories(run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
     year = read_system_date().year - 1

@@ -18,6 +18,8 @@ from secretariat.features.mail.account_storage import DRAFTS, remove_mail_accoun
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.models import Mailing
 
+pytestmark = pytest.mark.release
+
 CHOIR = MailAccount(address="bureau@chorale.example", name="Chorale", server="smtp.chorale.example")
 OpenFile = Callable[..., Application]
 

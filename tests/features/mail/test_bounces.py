@@ -112,6 +112,7 @@ def test_bounces_mark_their_messages_as_refused_and_other_mail_is_not_opened(app
     assert result.errors == {}
 
 
+@pytest.mark.release
 def test_each_reading_resumes_where_the_last_one_ended_even_with_a_new_scanner(app: Application, serve: Serve) -> None:
     _mailing, numbers = record_accepted_emails(app, "Abeille", "Bourdon")
     box = serve(messages={2: build_raw_report(bounce_samples.GMAIL, numbers["Abeille"])})

@@ -32,6 +32,8 @@ from tests.helpers.services.events import draft
 from tests.helpers.services.holding import prepare_minutes
 from tests.helpers.services.voting_sample import set_rule
 
+pytestmark = pytest.mark.release
+
 ADDRESSES = ["anne@example.org", "barbier@example.org", "sophie@example.org"]
 PRIVATE_WORDS = (*ADDRESSES, "Anne", "Royer", "Barbier", "Chevalier", "Sophie", "Hugo", "Lilas", "N° 0")
 NEWS = "{{ greeting }}\n\nPas de cours mercredi."

@@ -186,6 +186,7 @@ def test_a_settled_mailing_loses_its_files_and_the_others_keep_theirs(
     assert [file is not None and file.exists() for file in files] == [True, False]
 
 
+@pytest.mark.release
 def test_a_convocation_confirmed_days_later_counts_from_the_day_given(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)

@@ -23,6 +23,8 @@ from secretariat.features.newsletter.audience import load_newsletter_audience
 from tests.helpers.club import create_club
 from tests.helpers.families import SENDER, Families, add_families, add_person, send_emails, write_to
 
+pytestmark = pytest.mark.release
+
 
 @pytest.fixture
 def families(app: Application) -> Families:

@@ -27,6 +27,8 @@ from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, SmtpBehaviour
 from tests.helpers.mailbox_server import FakeMailbox, mailbox_server
 from tests.helpers.services.mail_sample import account, add_recipient, build_email, queue_messages
 
+pytestmark = pytest.mark.release
+
 
 class Terminal(io.StringIO):
     def isatty(self) -> bool:

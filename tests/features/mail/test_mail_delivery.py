@@ -241,6 +241,7 @@ def test_an_email_disconnected_before_the_reply_is_not_retried_and_stays_uncerta
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
+@pytest.mark.release
 def test_an_email_disconnected_during_its_text_is_deferred_or_uncertain(app: Application, serve: Serve) -> None:
     server = serve(cuts_in_text={0, 2})
     heavy = MailAttachment(name="Comptes.pdf", content=bytes(range(256)) * 40_000)

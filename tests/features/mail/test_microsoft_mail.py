@@ -267,6 +267,7 @@ def test_a_mailbox_error_keeps_all_emails_queued_and_quotes_microsoft(
     assert list_states(app, mailing) == ["waiting"] * 3
 
 
+@pytest.mark.release
 def test_the_command_explains_the_registration_then_signs_in(
     run: Run, tmp_path: Path, microsoft: FakeMicrosoft, monkeypatch: pytest.MonkeyPatch
 ) -> None:

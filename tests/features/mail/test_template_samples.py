@@ -15,6 +15,7 @@ from tests.helpers.services.mail_sample import add_association
 pytestmark = pytest.mark.both_databases
 
 
+@pytest.mark.release
 def test_an_association_without_members_gets_a_sample_of_each_template_with_its_own_name(app: Application) -> None:
     add_association(app)
     for kind in TEMPLATES:

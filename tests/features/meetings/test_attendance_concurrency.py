@@ -16,6 +16,7 @@ from tests.helpers.services.holding import tick
 pytestmark = pytest.mark.both_databases
 
 
+@pytest.mark.release
 def test_two_workstations_tick_each_person_exactly_once(app: Application, target: str, clock: FixedClock) -> None:
     """Test two workstations that work through the same queue from opposite ends and meet in the middle."""
     meeting, people = prepare_board(app)

@@ -52,6 +52,7 @@ def test_the_minutes_say_who_leaves_an_office_for_another(app: Application, asse
     assert "Anne Bubert quitte sa fonction de présidence." in read_minutes(app, meeting_id)
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(("is_typo", "name", "other"), [(False, "Noel", "Dupuis"), (True, "Dupuis", "Noel")])
 def test_corrected_minutes_give_one_name_to_somebody_who_was_renamed(
     app: Application, assembly: PaperAssembly, is_typo: bool, name: str, other: str

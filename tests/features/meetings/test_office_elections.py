@@ -360,6 +360,7 @@ def merge_into_bruno(club, person_id):
     club.app.merge.merge(MergeRecords(kept_id=club.bruno, absorbed_id=person_id))
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("remove_record", [erase_person, merge_into_bruno])
 def test_a_correction_keeps_someone_erased_or_merged_since(club, remove_record):
     app = club.app

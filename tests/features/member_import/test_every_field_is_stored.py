@@ -157,6 +157,7 @@ def load_stored_texts(app: Application) -> dict[str, dict[str, str]]:
     return texts
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("is_known", [False, True], ids=["new member", "existing member"])
 def test_each_field_is_previewed_and_stored(app: Application, tmp_path: Path, is_known: bool) -> None:
     """Test every field. An existing member may keep her value, provided that the preview warns of it."""

@@ -107,6 +107,7 @@ def test_a_merge_lifts_no_refusal_with_an_undated_yes(app, tmp_path, keeps_refus
     assert read_answers(app) == [False, False]
 
 
+@pytest.mark.release
 def test_a_merge_keeps_a_tick_that_followed_an_empty_box(app, tmp_path):
     import_answers(app, tmp_path, ("x", "x", ""))
     import_answers(app, tmp_path, ("x", "x", "x"))

@@ -104,6 +104,7 @@ def test_only_families_of_several_members_are_offered_and_one_can_be_unticked(ap
     assert load_families(app) == ["Anne Zoé", "Léo Manon Sandrine"]
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("removes_guardian", [False, True])
 def test_a_split_family_is_not_remade_even_by_a_new_sibling(app: Application, removes_guardian: bool) -> None:
     import_lines(app, LEO, MANON)

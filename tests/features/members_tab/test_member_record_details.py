@@ -84,6 +84,7 @@ def test_notes_and_contacts_are_found_by_the_search(app: Application, member: in
     assert search_members(app, typed) == [member]
 
 
+@pytest.mark.release
 def test_the_history_names_every_field_that_was_changed(app: Application, member: int) -> None:
     """Test each field of ``EditMember``, so that a new field is covered too."""
     group = app.members.add_member(AddMember(name="Groupe Azur", category_id=app.members.categories()[0].id))

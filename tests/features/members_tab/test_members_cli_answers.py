@@ -29,6 +29,7 @@ def test_an_unknown_value_is_asked_about_until_it_is_answered(run: Run, file: Pa
     assert "--value" not in run("--db", file, "members", "import", source, "--value", "3:hélas=deceased").err
 
 
+@pytest.mark.release
 def test_former_members_are_exported_only_on_request(run: Run, file: Path, source: Path, tmp_path: Path) -> None:
     target = tmp_path / "export.csv"
     run("--db", file, "members", "import", source)

@@ -8,6 +8,8 @@ import pytest
 from tests.helpers.cli.runner import Run
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, build_payments_list
 
+pytestmark = pytest.mark.release
+
 DAY = date(2026, 9, 4)
 ORDER = SampleOrder(9001, DAY, "Eva Dumas", [OrderedMember("Eva Dumas", "Adulte", 120)], instalments=[(DAY, 40)])
 

@@ -65,6 +65,7 @@ def test_the_validity_of_a_paper_follows_its_own_date_or_season(app, club, kind,
     assert read_state(app, club.anne) == state
 
 
+@pytest.mark.release
 def test_a_yes_imported_in_june_for_the_next_season_lasts_through_that_season(app, club, tmp_path):
     require_paper(app)
     hand_in(app, club.anne, "Oui (2026-2027)")

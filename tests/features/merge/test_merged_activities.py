@@ -23,6 +23,8 @@ from tests.helpers.due_amounts import quote_renewal, set_due_amount
 from tests.helpers.enrolments import lower_in_full
 from tests.helpers.families import add_person
 
+pytestmark = pytest.mark.release
+
 
 class Enrolment(NamedTuple):
     """Hold a member's activities, the amounts of the lines of her due, what is left to pay, and her credit."""

@@ -121,6 +121,7 @@ def test_the_copy_of_an_unknown_person_is_not_found(app: Application) -> None:
         app.privacy.dossier(999_999)
 
 
+@pytest.mark.release
 @sqlite_only
 @pytest.mark.parametrize(("name", "address"), [(GUEST, "od@ailleurs.example"), (CONTACT, "av@brume.example")])
 def test_an_access_request_of_a_guest_or_contact_is_closed_once_the_answer_is_sent(

@@ -42,7 +42,7 @@ def open_form(window: MainWindow, club: MarkedClub, *first_names: str) -> Paymen
     return fill_payment(window)
 
 
-@pytest.mark.gate
+@pytest.mark.release
 @pytest.mark.parametrize(("typed", "paid", "credit"), [("", 80, 0), ("30", 30, 0), ("90", 80, 10)])
 def test_the_dialog_proposes_the_mark_before_an_advance(
     window: MainWindow, club: MarkedClub, typed: str, paid: int, credit: int

@@ -90,6 +90,7 @@ def test_the_headcount_shows_its_bracket_or_an_error(new_form_page: MembersPage,
     assert field_state(new_form_page, "headcount")[0] == "error"
 
 
+@pytest.mark.release
 def test_a_likely_duplicate_is_named_with_a_link_that_opens_it(new_form_page: MembersPage, qtbot: Any) -> None:
     existing = next(row for row in new_form_page.view.shown_rows() if row.name.isascii())
     type_in(new_form_page, "name", existing.name + " SAS", qtbot)
@@ -105,6 +106,7 @@ def test_a_likely_duplicate_is_named_with_a_link_that_opens_it(new_form_page: Me
     assert new_form_page.view.current_row() == existing
 
 
+@pytest.mark.release
 def test_the_list_of_errors_links_to_the_invalid_fields(new_form_page: MembersPage, qtbot: Any) -> None:
     type_in(new_form_page, "siret", "1234", qtbot)
     type_in(new_form_page, "rep_email", "e.lambert@tramontane", qtbot)
@@ -118,6 +120,7 @@ def test_the_list_of_errors_links_to_the_invalid_fields(new_form_page: MembersPa
     assert editor.window().focusWidget() is editor.form.fields["rep_email"].control
 
 
+@pytest.mark.release
 def test_escape_keeps_the_input_as_a_draft_until_it_is_discarded(new_form_page: MembersPage, qtbot: Any) -> None:
     type_in(new_form_page, "name", "Brouillon et Fils", qtbot)
     new_form_page.on_escape()
@@ -136,6 +139,7 @@ def test_escape_keeps_the_input_as_a_draft_until_it_is_discarded(new_form_page: 
     assert new_form_page.editing.editor.form.value("name") == ""  # type: ignore[union-attr]
 
 
+@pytest.mark.release
 def test_looking_at_a_record_keeps_no_draft(page: MembersPage, qtbot: Any) -> None:
     page.edit_record()
     settle(page, qtbot)
@@ -184,6 +188,7 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
     assert detail.contacts[0].roles == (ContactRoleKind.REPRESENTATIVE,)
 
 
+@pytest.mark.release
 def test_switching_to_a_person_changes_the_fields_and_keeps_the_shared_input(
     new_form_page: MembersPage, qtbot: Any
 ) -> None:
@@ -204,6 +209,7 @@ def test_switching_to_a_person_changes_the_fields_and_keeps_the_shared_input(
     assert new_form_page.view.current_row().kind is PartyKind.PERSON
 
 
+@pytest.mark.release
 def test_the_draft_of_a_person_survives_the_form_opening_as_an_organisation(
     new_form_page: MembersPage, qtbot: Any
 ) -> None:
@@ -219,6 +225,7 @@ def test_the_draft_of_a_person_survives_the_form_opening_as_an_organisation(
     assert new_form_page.editing.editor.form.value("admitted_by") == "Bureau de mars"  # type: ignore[union-attr]
 
 
+@pytest.mark.release
 def test_only_the_changed_fields_are_in_the_edit_command(page: MembersPage, qtbot: Any) -> None:
     page.edit_record()
     settle(page, qtbot)
@@ -233,6 +240,7 @@ def test_only_the_changed_fields_are_in_the_edit_command(page: MembersPage, qtbo
     assert not page.editing.is_open
 
 
+@pytest.mark.release
 def test_editing_the_headcount_adds_a_new_one_and_keeps_the_old_one(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
@@ -257,6 +265,7 @@ def wait_for_conflict_dialog(qtbot: Any) -> MemberConflictDialog:
     return find_dialogs()[0]
 
 
+@pytest.mark.release
 def test_a_concurrent_edit_asks_only_about_the_fields_that_both_changed(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
@@ -284,6 +293,7 @@ def test_a_concurrent_edit_asks_only_about_the_fields_that_both_changed(
     assert not page.editing.is_open
 
 
+@pytest.mark.release
 def test_the_input_is_kept_as_a_draft_after_two_conflicts_in_a_row(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
@@ -310,6 +320,7 @@ def test_the_input_is_kept_as_a_draft_after_two_conflicts_in_a_row(
     assert page.editing.editor.form.value("website") == "https://nous.example"  # type: ignore[union-attr]
 
 
+@pytest.mark.release
 def test_a_new_representative_replaces_the_former_one(page: MembersPage, app: Application, qtbot: Any) -> None:
     row = page.view.current_row()
     dialog = open_contact_dialog(page, row.id, row.name, None)
@@ -356,6 +367,7 @@ def test_the_draft_of_a_contact_survives_escape_until_it_is_discarded(page: Memb
     user.press("Escape")
 
 
+@pytest.mark.release
 def test_striking_off_needs_who_decided_and_why_and_readmission_keeps_the_number(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
@@ -383,6 +395,7 @@ def test_striking_off_needs_who_decided_and_why_and_readmission_keeps_the_number
     assert readmitted.memberships[0].number == row.number
 
 
+@pytest.mark.release
 def test_a_headcount_entered_in_its_dialog_shows_on_the_record_and_in_the_list(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
@@ -395,6 +408,7 @@ def test_a_headcount_entered_in_its_dialog_shows_on_the_record_and_in_the_list(
     assert page.view.current_row().headcount == 77
 
 
+@pytest.mark.release
 def test_the_record_proposes_the_date_of_a_recent_call_for_a_new_headcount(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
@@ -408,6 +422,7 @@ def test_the_record_proposes_the_date_of_a_recent_call_for_a_new_headcount(
     assert page.editing.editor.form.value("headcount_on") == called_on
 
 
+@pytest.mark.release
 def test_adding_a_member_reads_the_list_once(new_form_page: MembersPage, qtbot: Any) -> None:
     type_in(new_form_page, "name", "Ephemere", qtbot)
     choose_first_rate(new_form_page.editing.editor)
@@ -418,6 +433,7 @@ def test_adding_a_member_reads_the_list_once(new_form_page: MembersPage, qtbot: 
     assert new_form_page.view.current_row().name == "Ephemere"
 
 
+@pytest.mark.release
 def test_undo_removes_the_new_member_from_the_list(new_form_page: MembersPage, qtbot: Any) -> None:
     before = len(new_form_page.model.rows)
     type_in(new_form_page, "name", "Ephemere", qtbot)
@@ -438,6 +454,7 @@ def test_the_form_of_a_new_member_is_in_french(new_form_page: MembersPage) -> No
     assert editor.record.text() == "Créer l’adhérent"
 
 
+@pytest.mark.release
 def test_a_group_that_is_no_member_is_typed_once_then_offered(page: MembersPage, app: Application, qtbot: Any) -> None:
     for name, typed in (("Cagou", "Groupe Niaouli"), ("Kaori", "niaouli")):
         page.new_record()
