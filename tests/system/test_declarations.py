@@ -78,6 +78,8 @@ def test_no_source_lists_tables_fields_or_actions_that_are_declared_elsewhere() 
         and module not in ("secretariat.importing.member_lists", "secretariat.importing.headerless_lists")
         # The keys of a form's own fields, which it shows and hides in groups.
         and module != "secretariat.features.meetings.ui.election_dialog"
+        # Kinds of mailing, some of which are named like the table of the paper that they carry.
+        and module != "secretariat.features.mail.rules.kinds"
         for line in _find_name_lists(source)
     ]
     assert not violations, violations

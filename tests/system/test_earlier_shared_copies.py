@@ -25,6 +25,8 @@ from secretariat.features.members.commands import SaveCategory
 from tests.helpers.shared_association import Volunteer
 from tests.helpers.stored_formats import unpack_stored_file
 
+pytestmark = pytest.mark.upgrade
+
 OLD_FILE = Path(__file__).parents[1] / "data" / "1.1.0" / "choir.secretariat.xz"
 
 

@@ -20,6 +20,8 @@ from secretariat.db.backups.backup_restore import restore_backup
 from secretariat.db.file_checks import read_file_revision
 from tests.helpers.version_1_2_0 import unpack_file_of_1_1_0
 
+pytestmark = pytest.mark.upgrade
+
 
 @pytest.fixture
 def file(tmp_path):

@@ -19,6 +19,7 @@ import secretariat.features.dues.cli.enrolment_sheets
 import secretariat.features.dues.cli.enrolments
 import secretariat.features.dues.cli.never_reduced
 import secretariat.features.dues.cli.scales
+import secretariat.features.dues.cli.stopped_classes
 import secretariat.features.dues.importing.list_repricing
 import secretariat.features.dues.service.activities
 import secretariat.features.dues.service.rate_saving
@@ -68,6 +69,7 @@ ALLOWED = {
     secretariat.features.dues.cli.dues: 1,
     secretariat.features.dues.cli.enrolments: 1,
     secretariat.features.dues.cli.enrolment_sheets: 1,
+    secretariat.features.dues.cli.stopped_classes: 1,
     secretariat.features.dues.service.activities: 3,
     secretariat.features.dues.importing.list_repricing: 2,
     secretariat.features.member_import.dues_options: 2,

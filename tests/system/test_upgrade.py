@@ -50,6 +50,7 @@ def test_upgraded_server_keeps_its_reports_debts_and_minute_book(run: Run, serve
     check_same_outputs(run, restore_dump(server), "cluster")
 
 
+@pytest.mark.release
 @pytest.mark.postgresql
 def test_backup_before_the_upgrade_of_a_server_is_a_file_of_1_2_0(run: Run, server: str, tmp_path: Path) -> None:
     Store.open(restore_dump(server)).close()
@@ -64,6 +65,7 @@ def test_backup_before_the_upgrade_of_a_server_is_a_file_of_1_2_0(run: Run, serv
     check_same_outputs(run, restored, "cluster")
 
 
+@pytest.mark.release
 @pytest.mark.postgresql
 def test_file_of_1_2_0_is_copied_to_a_server_as_it_is(run: Run, server: str, tmp_path: Path) -> None:
     url = server.format(name="copied_from_1_2_0")
@@ -73,6 +75,7 @@ def test_file_of_1_2_0_is_copied_to_a_server_as_it_is(run: Run, server: str, tmp
     check_same_outputs(run, url, "cluster")
 
 
+@pytest.mark.release
 def test_backup_before_the_upgrade_of_a_file_can_be_read_and_stays_as_it_is(run: Run, tmp_path: Path) -> None:
     file = unpack_file("club", tmp_path)
     Store.open(file).close()
@@ -124,6 +127,7 @@ def test_records_merged_by_1_2_0_can_be_separated(tmp_path: Path, clock: FixedCl
         assert app.store.check_integrity() == "ok"
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("kind", ["press_release", "pledge_request", "pledge_certificate"])
 def test_queued_mail_that_nothing_can_check_any_more_is_not_sent(tmp_path: Path, kind: str) -> None:
     of_releases = "mailing_id IN (SELECT id FROM mailing WHERE kind = 'press_release')"
