@@ -38,8 +38,8 @@ def load_event_members(
 
     members = {}
     later_arrivals = {}
-    found = find_members(day, known_ids) if find_members else load_members_on(session, day, known_ids)
-    for party_id, member in found.items():
+    candidates = find_members(day, known_ids) if find_members else load_members_on(session, day, known_ids)
+    for party_id, member in candidates.items():
         if member.state is not State.ACTIVE or member.is_archived:
             continue
         if member.is_member:
