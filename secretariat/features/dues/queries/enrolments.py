@@ -36,11 +36,6 @@ def is_not_enrolled(year: int, *, with_cancelled: bool = False) -> ColumnElement
 
 
 @read_once(Enrolment)
-def has_enrolments(session: Session, year: int) -> bool:
-    """Return whether anybody was enrolled for the season that starts in ``year``."""
-    return bool(session.scalar(select(exists().where(Enrolment.year == year))))
-
-
 def load_later_joiner_ids(session: Session, year: int, called_by: date | None = None) -> frozenset[int]:
     """Load the party ids of those who joined for a season starting after ``year``, and so have nothing to renew.
 

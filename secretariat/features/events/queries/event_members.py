@@ -1,12 +1,11 @@
 """Find who is a member on the day of an event."""
 
 from collections.abc import Collection
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_year_starting_in
-from secretariat.features.dues.queries.enrolments import has_enrolments
 from secretariat.features.members.queries.membership_history_completeness import (
     load_list_entry_date,
     precedes_member_list,
@@ -26,9 +25,10 @@ def load_event_members(
 ) -> dict[int, SeasonMember]:
     """Load by party id the active members of an event's day, among all or the given parties.
 
-    A joining date is often just the day on which a record was typed in. It is therefore ignored for an event that is
-    older than the list of members and, with ``with_later_arrivals``, if it falls in the event's season. Those
-    who ask about many days pass ``find_members``, from ``load_member_finder``.
+    A joining date is often just the day on which a record was typed in. One in the event's season is therefore ignored
+    if the event is older than the list of members, or ``with_later_arrivals``. One in a later season is ignored only if
+    it may date from the typing of that list. Those who ask about many days pass ``find_members``, from
+    ``load_member_finder``.
     """
     known_ids = None
     if party_ids is not None:
@@ -47,40 +47,21 @@ def load_event_members(
         elif member.joined_on is not None and member.joined_on > day:
             later_arrivals[party_id] = member
 
-    if not later_arrivals or precedes_member_list(session, day):
-        return members | _drop_later_seasons(session, day, later_arrivals)
-
-    if with_later_arrivals:
-        members |= {party_id: member for party_id, member in later_arrivals.items() if not member.joins_later}
+    is_before_list = bool(later_arrivals) and precedes_member_list(session, day)
+    for party_id, member in later_arrivals.items():
+        if member.joins_later:
+            is_counted = is_before_list and _may_be_entry_date(session, member.joined_on or day)
+        else:
+            is_counted = is_before_list or with_later_arrivals
+        if is_counted:
+            members[party_id] = member
     return members
 
 
-def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonMember]) -> dict[int, SeasonMember]:
-    """Leave out the later arrivals who really joined in a later season than the event's.
-
-    A joining date counts as chosen by the user if it precedes the day on which the list of members was entered. Nobody
-    is left out if the event's season has no enrolment.
-    """
-    has_later_joiner = any(member.joins_later for member in arrivals.values())
-    if not (has_later_joiner and has_enrolments(session, load_common_season(session, day).year)):
-        return arrivals
-
-    remaining = {}
-    entered_on = _load_list_entry_date(session, day, max_years_later=2)
-    for party_id, member in arrivals.items():
-        is_date_chosen = member.joined_on is not None and member.joined_on < entered_on
-        if not (member.joins_later and is_date_chosen):
-            remaining[party_id] = member
-    return remaining
-
-
-def _load_list_entry_date(session: Session, event_day: date, *, max_years_later: int) -> date:
-    """Load the day on which the list of members was entered.
-
-    It is capped just after the calendar year that comes ``max_years_later`` after the event's.
-    """
-    cap = datetime(event_day.year + max_years_later + 1, 1, 1, tzinfo=UTC)
-    return load_list_entry_date(session, cap)
+def _may_be_entry_date(session: Session, joined_on: date) -> bool:
+    """Return whether a joining date lies between the day on which the list was entered and the end of that season."""
+    season_eve = load_common_season(session, joined_on).starts_on - timedelta(days=1)
+    return precedes_member_list(session, season_eve) and not precedes_member_list(session, joined_on)
 
 
 def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMember]:
@@ -90,7 +71,7 @@ def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMemb
     takes those of the day of entry.
     """
     members = load_event_members(session, day, with_later_arrivals=True)
-    entered_on = _load_list_entry_date(session, day, max_years_later=1)
+    entered_on = load_list_entry_date(session, datetime(day.year + 2, 1, 1, tzinfo=UTC))
     if entered_on <= day:
         return members
 
