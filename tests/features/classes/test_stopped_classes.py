@@ -1,6 +1,7 @@
 """Test what becomes of a class that is stopped as a whole."""
 
 from datetime import date
+from decimal import Decimal
 from io import BytesIO
 
 import pypdfium2
@@ -13,6 +14,8 @@ from secretariat.features.classes.service import ClassService
 from secretariat.features.dues.commands import MergeActivities
 from secretariat.features.dues.queries.class_places import load_awaited_places
 from secretariat.features.dues.queries.enrolment_sheets import load_sheet_offer
+from secretariat.features.member_import.commands import ImportMembers
+from secretariat.features.member_import.rows import ImportAnswers, RateAnswer
 from secretariat.pdf.styles import MARGIN, MM
 from tests.helpers.classes import MONDAY, WEDNESDAY, get_class, save_jazz
 from tests.helpers.dance_club import DanceClub
@@ -64,6 +67,27 @@ def test_a_stopped_class_keeps_its_last_day_and_runs_again_next_season(club: Dan
     assert (stopped.stopped_on, stopped.schedule.ends_on) == (STOP_DAY, date(2027, 6, 26))
     assert (following.stopped_on, following.schedule.ends_on) == (None, date(2028, 6, 24))
     assert "Jazz" in list_sheet_activities(club, 2027)
+
+
+@pytest.mark.parametrize("line", ["Soutien;Salsa", "Réduit;Éveil", "Réduit;Jazz"])
+def test_an_import_that_prices_a_season_offers_a_stopped_class_only_if_it_has_a_pupil(
+    club: DanceClub, line: str
+) -> None:
+    stop_jazz(club)
+    club.go_to(date(2027, 6, 10))
+    source = club.app.imports.read_source(f"Nom;Prénom;Tarif;Cours\nRoy;Tom;Soutien;Éveil\nZola;Zoé;{line}".encode())
+    answers = ImportAnswers(
+        year=2027,
+        rates={"Réduit": RateAnswer(name="Réduit", amount=Decimal(10))},
+        activities={"Salsa": RateAnswer(name="Salsa", amount=Decimal(90))},
+    )
+    club.app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
+
+    is_taken = "Jazz" in line
+    draft = club.app.dues.season_draft(2027)
+    assert ("Jazz" in list_sheet_activities(club, 2027)) is is_taken
+    assert draft.stop_days == ({} if is_taken else {club.jazz: STOP_DAY})
+    assert [one.amount for one in draft.stopped_classes] == ([] if is_taken else [300])
 
 
 def test_a_class_is_not_stopped_by_its_last_pupil_leaving(club: DanceClub) -> None:

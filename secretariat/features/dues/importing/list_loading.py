@@ -14,7 +14,11 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.importing.list_enrolling import ListEnroller
 from secretariat.features.dues.importing.list_repricing import ListRepricer
-from secretariat.features.dues.importing.member_list_prices import list_answered_rates, write_new_prices
+from secretariat.features.dues.importing.member_list_prices import (
+    end_stopped_classes,
+    list_answered_rates,
+    write_new_prices,
+)
 from secretariat.features.dues.importing.member_list_recording import ListedPaymentWriter
 from secretariat.features.dues.importing.member_list_totals import load_listed_totals, settle_new_dues
 from secretariat.features.dues.importing.online_orders import OrderRecorder
@@ -31,6 +35,7 @@ from secretariat.features.dues.importing.promotion_codes import withdraw_promoti
 from secretariat.features.dues.importing.understanding.list_plan import DuesPlan, OrdersPlan
 from secretariat.features.dues.importing.understanding.list_reader import DuesListReader
 from secretariat.features.dues.queries.due_balances import load_due_rows
+from secretariat.features.dues.queries.seasons import load_former_stop_days
 from secretariat.features.dues.service.rate_saving import retire_default_category
 from secretariat.features.dues.service.rates import add_past_season, load_season_to_price
 from secretariat.features.dues.text.payment_phrases import format_locked_payments_note
@@ -49,6 +54,7 @@ class DuesLoader:
         self._reader = reader
         self._context = reader.context
         self._findings = reader.findings
+        self._stopped_ids: Collection[int] = ()
         self.recorded = 0
 
     @cached_property
@@ -99,6 +105,8 @@ class DuesLoader:
 
         # What was ordered in a season that is over was on sale then.
         season = self._context.period if self._plan.orders else load_season_to_price(unit, self._context.year)
+        if season.ends_on >= self._context.today:
+            self._stopped_ids = load_former_stop_days(unit.session, self._context.today, season.year).keys()
         write_new_prices(unit, self._plan.new_prices, season)
 
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
@@ -110,6 +118,8 @@ class DuesLoader:
             date_back_dues(unit, orders.enrolments)
 
         reasons = self._enroller.enrol_members(unit, new_ids, paid_on)
+        if self._stopped_ids:
+            end_stopped_classes(unit, self._stopped_ids, self._context.year)
         if not self._context.known.has_scale and self._plan.new_prices.rates:
             retire_default_category(unit)
 

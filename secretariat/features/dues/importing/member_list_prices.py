@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
@@ -11,12 +12,14 @@ from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.understanding.list_context import ListImportContext
+from secretariat.features.dues.models import Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.rates import (
     load_activities,
     load_rates,
 )
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.activities import write_activities
+from secretariat.features.dues.service.activity_ending import end_activity
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rate_saving import write_rates
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -25,6 +28,7 @@ from secretariat.features.member_import.hookspecs import (
     ListedMember,
     NewPrices,
 )
+from secretariat.features.members.models import Activity
 
 
 def list_answered_rates(session: Session, context: ListImportContext, lines: Mapping[int, ListedMember]) -> list[Rate]:
@@ -66,3 +70,10 @@ def write_new_prices(unit: WriteUnit, new_prices: NewPrices, season: MembershipP
             write_rates(unit, [*load_rates(unit.session, season.starts_on), *rates], season)
         if activities:
             write_activities(unit, [*load_activities(unit.session, season.year), *activities], season.year)
+
+
+def end_stopped_classes(unit: WriteUnit, stopped_ids: Collection[int], year: int) -> None:
+    """Leave out of a season the classes that were stopped before it, unless somebody is now enrolled for them."""
+    taken = select(EnrolmentActivity.activity_id).join(Enrolment).where(Enrolment.year >= year).distinct()
+    for activity_id in sorted(set(stopped_ids).difference(unit.session.scalars(taken))):
+        end_activity(unit, unit.get(Activity, activity_id), year, None)

@@ -46,6 +46,8 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
     priced = load_priced_season(session, period) if is_over else period
     scale = find_year_scale(session, priced)
     is_new = not is_over and scale is not None and scale.effective_on < period.starts_on
+    stop_days = {} if is_over else load_former_stop_days(session, today, period.year)
+    former_activities = load_activities(session, period.year - 1) if stop_days else ()
     return SeasonDraft(
         period=period,
         previous=load_period(session, period.starts_on - _DAY),
@@ -59,18 +61,20 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         taxation=scale.taxation if scale else None,
         activities=load_activities(session, priced.year),
         discounts=_load_renewable_discounts(session, period.year - 1) if is_new else (),
-        stop_days=_load_former_stop_days(session, today, period.year) if is_new else {},
+        stop_days=stop_days,
+        stopped_classes=tuple(one for one in former_activities if one.activity_id in stop_days),
     )
 
 
-def _load_former_stop_days(session: Session, today: date, year: int) -> dict[int, date]:
+def load_former_stop_days(session: Session, today: date, year: int) -> dict[int, date]:
     """Load the stop days of the season before ``year``, except for the classes that have a price or pupils since."""
     days = load_stop_days(session, today, year - 1)
     if not days:
         return {}
 
     pupils = load_season_pupils(session, today, year)
-    priced_ids = set(session.scalars(select(ActivityPrice.activity_id).filter_by(year=year)))
+    priced = select(ActivityPrice.activity_id).where(ActivityPrice.year == year, ActivityPrice.amount.is_not(None))
+    priced_ids = set(session.scalars(priced))
     return {id_: days[id_] for id_ in days.keys() - priced_ids if not pupils.get(id_, NO_PUPILS).enrolled_ids}
 
 

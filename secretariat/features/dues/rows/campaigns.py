@@ -159,4 +159,5 @@ class SeasonDraft(Struct, frozen=True, kw_only=True):
     taxation: Taxation | None
     activities: tuple[PricedActivity, ...]
     discounts: tuple[RenewableDiscount, ...]  # empty once the season has its own prices
-    stop_days: Mapping[int, date]  # likewise; by activity id, the classes that were stopped in the previous season
+    stop_days: Mapping[int, date]  # by activity id, the classes stopped in the previous season and not offered again
+    stopped_classes: tuple[PricedActivity, ...]  # the same, with their last prices

@@ -93,8 +93,8 @@ class NewSeasonDialog(ModalDialog):
     def _add_stopped_classes(self, panel: Panel, season: SeasonDraft) -> None:
         """Take the classes that were stopped off the list, each with a box that puts it back."""
         self.stopped_boxes: dict[int, QCheckBox] = {}
-        for activity in season.activities:
-            if activity.activity_id is not None and activity.activity_id in season.stop_days:
+        for activity in season.stopped_classes:
+            if activity.activity_id is not None:
                 day = format_short_date(season.stop_days[activity.activity_id])
                 box = _build_box(_("Offer “{name}” again (stopped on {date})", name=activity.name, date=day))
                 box.clicked.connect(lambda is_ticked=False, activity=activity: self._offer_class(activity, is_ticked))
