@@ -6,7 +6,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import combinations
 
-from secretariat.core.i18n import _, for_document
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, for_document
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize, split_words
 from secretariat.core.total_row_detection import mentions_total
@@ -33,6 +34,12 @@ _PLAIN_AMOUNT = re.compile(r"[\d\s.,+x€-]+")
 _CROSS_REFERENCE = re.compile(r"(?:voir|cf)\b.*|offerte?|gratuite?")
 _DETAIL_KEYS = (*CONTACT_FACTS, *LOCATION_FACTS)
 _PROOF_KEYS = ("born_on", "street", *CONTACT_FACTS)
+_GUARDIAN_ROLES = (
+    ColumnRole.GUARDIAN,
+    ColumnRole.GUARDIAN_FIRST_NAME,
+    ColumnRole.GUARDIAN_EMAIL,
+    ColumnRole.GUARDIAN_PHONE,
+)
 _MONEY_ROLES = (
     *PRICE_ROLES,
     *PART_PAYMENT_ROLES,
@@ -93,7 +100,10 @@ def _build_name_key(row: Row, keys: Sequence[str]) -> tuple[str, ...]:
 def join_class_sheets(
     source: MemberImportSource, keys: Sequence[str], sheets: Sequence[ParsedTable]
 ) -> MemberImportSource:
-    """Return the source with the lines of all ``sheets``, and one more column that names the sheet."""
+    """Return the source with the lines of all ``sheets``, and one more column that names the sheet.
+
+    Raises ``UserError`` if the sheets give one person several rates.
+    """
     headers = max((sheet.headers for sheet in sheets), key=len)
     rows = []
     for rank, sheet in enumerate(sheets, start=1):
@@ -135,12 +145,16 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
 
     merged_names = []
     unmerged_names = []
+    ambiguous_names = []
     for person_rows in rows_by_name.values():
         sheet_count = len({row.cells[-1] for row in person_rows})  # the last column names the sheet
         if sheet_count == 1:
             continue
 
         first, *others = person_rows
+        if _has_several_rates(person_rows, mapping.keys):
+            ambiguous_names.append(_get_name(first, mapping.keys))
+
         has_one_row_per_sheet = sheet_count == len(person_rows)
         cells = _merge_rows(person_rows, source.table.headers, mapping) if has_one_row_per_sheet else None
         if cells is None:
@@ -151,6 +165,12 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
         rows[first.line] = Row(first.line, cells)
         for row in others:
             del rows[row.line]
+
+    if ambiguous_names:
+        raise UserError(
+            N_("The sheets give different rates for {names}. Keep one rate for each person, then try again."),
+            names=format_list(ambiguous_names),
+        )
 
     warnings = []
     if merged_names:
@@ -165,16 +185,41 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
     return replace(source, table=replace(source.table, rows=list(rows.values())), sheet_warning=" ".join(warnings))
 
 
+def _has_several_rates(rows: Sequence[Row], keys: Sequence[str]) -> bool:
+    """Return whether the lines of one name give different rates, unless their details show namesakes."""
+
+    def differ(*compared_keys: str) -> bool:
+        return any(_differ(rows, position) for position, key in enumerate(keys) if key in compared_keys)
+
+    are_namesakes = differ("born_on") or (differ(*_PROOF_KEYS) and not _is_one_person(rows, keys))
+    return differ("category") and not are_namesakes
+
+
+def _differ(rows: Sequence[Row], position: int) -> bool:
+    return len(_list_distinct_cells([row.cells[position] for row in rows])) > 1
+
+
 def _merge_rows(rows: Sequence[Row], headers: Sequence[str], mapping: MemberColumnMapping) -> tuple[str, ...] | None:
     """Return the cells of one line for all ``rows``; None if they may be namesakes or were paid in different ways."""
     paid = [position for position, role in mapping.roles.items() if role in (ColumnRole.PAYMENT, *PART_PAYMENT_ROLES)]
     have_paid = [any(sum_cell(row.cells[position]) for position in paid) for row in rows]
 
+    is_one_person = _is_one_person(rows, mapping.keys)
+    guardian = [position for position, role in mapping.roles.items() if role in _GUARDIAN_ROLES]
+    has_several_guardians = any(_differ(rows, position) for position in guardian)
+    if has_several_guardians and not is_one_person:
+        return None
+
     details = {
         position: _list_distinct_cells([row.cells[position] for row in rows])
         for position, key in enumerate(mapping.keys)
-        if key in _DETAIL_KEYS and _is_one_person(rows, mapping.keys)
+        if key in _DETAIL_KEYS and is_one_person
     }
+    if has_several_guardians:
+        # One line gives the whole guardian, so that a parent never gets the other's e-mail or phone.
+        first, *others = (row for row in rows if any(row.cells[position] for position in guardian))
+        for position in sorted(guardian):
+            details[position] = [first.cells[position], *_list_distinct_cells([row.cells[position] for row in others])]
 
     merged = []
     for position in range(len(mapping.keys)):

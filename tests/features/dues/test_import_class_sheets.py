@@ -3,24 +3,29 @@
 from pathlib import Path
 
 import pytest
+from sqlalchemy import select
 from xlsxwriter import Workbook
 
 from secretariat.application.facade import Application
+from secretariat.core.errors import UserError
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportReport
+from secretariat.features.members.models import Party
 from tests.helpers.dues_sheets import create_school, format_dues
 
 HEADERS = "Nom;Prénom;Dû;Payé;Date de naissance;Mode;Téléphone;Adresse"
 TUESDAY = "Roy;Anne;60;60;01/02/1980;chq|Blin;Luc;60;20;03/04/1975"
 
 
-def write_class_workbook(folder: Path, second: str, name: str = "Jeudi", first: str = TUESDAY) -> Path:
+def write_class_workbook(
+    folder: Path, second: str, name: str = "Jeudi", first: str = TUESDAY, headers: str = HEADERS
+) -> Path:
     """Write the sheet « Mardi » and a second sheet; ``|`` separates the rows and ``;`` the cells."""
     path = folder / "club.xlsx"
     with Workbook(str(path)) as book:
         for title, text in (("Mardi", first), (name, second)):
             sheet = book.add_worksheet(title)
-            for index, line in enumerate(f"{HEADERS}|{text}".split("|")):
+            for index, line in enumerate(f"{headers}|{text}".split("|")):
                 sheet.write_row(index, 0, line.split(";"))
     return path
 
@@ -61,6 +66,42 @@ def test_a_pupil_whose_details_differ_between_sheets_has_her_amounts_added(
     assert format_dues(app) == "100/70 60/20 40/40"
     shown = " ".join(field.after for field in report.lines[0].differences).replace("\u00a0", " ")
     assert all(detail.replace(" ", "") in shown.replace(" ", "") for detail in details.split(";"))
+
+
+def write_children_workbook(folder: Path, first: str, second: str) -> Path:
+    """Write two sheets that both list Léo Roy, with these cells after his name."""
+    headers = "Nom;Prénom;Date de naissance;Tarif;Dû;Responsable légal;E-mail du responsable"
+    tuesday = f"Roy;Léo;{first}|Blin;Luc;01/02/2017;Enfant;40;Ana Blin;ana@example.org"
+    thursday = f"Sol;Eve;01/02/2016;Enfant;40;Tom Sol;tom@example.org|Roy;Léo;{second}"
+    return write_class_workbook(folder, thursday, first=tuesday, headers=headers)
+
+
+@pytest.mark.parametrize("born_on", ["01/02/2018", ""])
+def test_two_rates_for_one_pupil_are_refused(app: Application, tmp_path: Path, born_on: str) -> None:
+    create_school(app)
+    with pytest.raises(UserError, match="Roy Léo"):
+        import_joined_sheets(app, write_children_workbook(tmp_path, "01/02/2018;Enfant", f"{born_on};Adulte"))
+
+
+def test_namesakes_keep_their_own_rates(app: Application, tmp_path: Path) -> None:
+    create_school(app)
+    import_joined_sheets(app, write_children_workbook(tmp_path, "01/02/2018;Enfant;40", "03/04/1980;Adulte;60"))
+    assert sorted(row.asked for row in app.dues.season_list(2026).rows) == [40, 40, 40, 60]
+
+
+@pytest.mark.parametrize("born_on", ["01/02/2018", ""])
+@pytest.mark.parametrize("email", ["marie@example.org", ""])
+def test_two_parents_of_one_pupil_are_kept_apart(app: Application, tmp_path: Path, born_on: str, email: str) -> None:
+    create_school(app)
+    first = f"01/02/2018;Enfant;40;Marie Roy;{email}"
+    path = write_children_workbook(tmp_path, first, f"{born_on};Enfant;30;Paul Roy;paul@example.org")
+    report = import_joined_sheets(app, path)
+
+    shown = " ".join(field.after for line in report.lines for field in line.differences)
+    assert all(text in shown for text in ("Marie Roy", "Paul Roy", "paul@example.org"))
+    with app.store.read() as unit:
+        assert unit.session.scalars(select(Party.email).filter_by(name="Marie Roy")).all() == [email]
+    assert sum(row.asked for row in app.dues.season_list(2026).rows) == 150
 
 
 def test_namesakes_keep_their_own_amounts(app: Application, tmp_path: Path) -> None:
