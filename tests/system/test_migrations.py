@@ -140,6 +140,7 @@ FROZEN = {
     "0118_result_parts.py": "75dffc646057cfa1",
     "0119_illustrated_report.py": "3da8f2b3476d3d22",
     "0120_price_taxes.py": "1219bc56d624d1d8",
+    "0121_turnovers.py": "a9d8fb52bd269a56",
 }
 
 

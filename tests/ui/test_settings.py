@@ -138,6 +138,22 @@ def test_the_identity_is_recorded(demo_window: MainWindow, settings: SettingsDia
     assert (detail.short_name, detail.email) == ("ARN", "bonjour@arvenne.fr")
 
 
+def test_a_new_enrolment_link_needs_its_season(demo_window: MainWindow, settings: SettingsDialog, qtbot: QtBot) -> None:
+    section: IdentitySection = _open_section(settings, demo_window, "association")
+    association = demo_window.context.opened.association
+    year = association.period().year
+    section.link_season.set_value(year)
+    qtbot.keyClicks(section.form.fields["enrolment_url"].control, "https://example.org/adhesion")
+    section.save()
+    settle(demo_window)
+    assert section.form.invalid_keys() == ("enrolment_url_year",)
+
+    section.link_season.set_value(year + 1)
+    section.save()
+    settle(demo_window)
+    assert [bool(association.detail().get_enrolment_url(asked)) for asked in (year, year + 1)] == [False, True]
+
+
 def test_invalid_siret_is_reported_beside_its_field(demo_window: MainWindow, settings: SettingsDialog) -> None:
     section: IdentitySection = _open_section(settings, demo_window, "association")
     section.form.restore_draft({"siret": "812 345 678 00011"})

@@ -95,7 +95,7 @@ _COLUMNS_BY_LABEL = {
     N_("Bank"): "bank",
     N_("Cheque"): "cheque_number",
     N_("Reference"): "reference order_reference",
-    N_("Year"): "year",
+    N_("Year"): "year enrolment_url_year",
     N_("Date"): "paid_on held_on given_on dated_on signed_on received_on counted_on published_on done_on at",
     N_("Due date"): "due_on promised_on deposit_from answer_by",
     N_("Start"): "starts starts_at starts_on since joined_on effective_on founded_on",

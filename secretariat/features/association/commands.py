@@ -62,6 +62,7 @@ class CreateAssociation(Struct, frozen=True, kw_only=True):
     bic: str = ""
     account_holder: str = ""
     enrolment_url: str = ""
+    enrolment_url_year: int | None = None
     departements: tuple[str, ...] = ()
     is_demonstration: bool = False
     dues_taxation: str | None = None

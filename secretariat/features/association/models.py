@@ -75,6 +75,8 @@ class Association(LookColumns, Record):
     enrolment_url: Mapped[str] = mapped_column(
         default="", server_default="", info=build_permission_info(Permission.MONEY)
     )
+    # The starting year of the season that the link's page is for; None if the page serves every season.
+    enrolment_url_year: Mapped[int | None] = mapped_column(default=None, info=build_permission_info(Permission.MONEY))
     year_kind: Mapped[MembershipYearKind] = mapped_column(
         EnumType(MembershipYearKind), default=MembershipYearKind.CIVIL
     )

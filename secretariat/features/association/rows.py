@@ -60,6 +60,11 @@ class AssociationDetail(Struct, frozen=True, kw_only=True):
     reminder_count: int
     financial_year_starts: tuple[str, ...] = ()
     colour: str = ACCENT
+    enrolment_url_year: int | None = None
+
+    def get_enrolment_url(self, year: int) -> str:
+        """Return the link for enrolling or paying in the season that starts in ``year``; empty if it has none."""
+        return self.enrolment_url if self.enrolment_url_year in (None, year) else ""
 
     @property
     def financial_years(self) -> FinancialYears:

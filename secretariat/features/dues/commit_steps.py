@@ -113,15 +113,6 @@ def follow_families(unit: WriteUnit) -> None:
         family_following.follow_families(unit)
 
 
-@effect(FEATURE, follows=(Scale,))
-def review_enrolment_link(unit: WriteUnit) -> None:
-    new_ids = {scale_id for scale_id, (before, _after) in unit.find_changed_rows(Scale, "name").items() if not before}
-    if unit.kind == "do" and new_ids:
-        from secretariat.features.dues.service import enrolment_link
-
-        enrolment_link.review_enrolment_link(unit, new_ids)
-
-
 @effect(FEATURE, follows=(Association,), after=("dues.follow_families",))
 def follow_season_dates(unit: WriteUnit) -> None:
     year_settings = unit.find_changed_rows(Association, "year_kind", "year_start_month")

@@ -22,7 +22,6 @@ from secretariat.features.dues.queries.stale_letters import (
 )
 from secretariat.features.dues.routes import MemberDuesRoute
 from secretariat.features.dues.service.account_statements import AccountStatementService
-from secretariat.features.dues.service.enrolment_link import confirm_enrolment_link
 from secretariat.features.dues.service.mailing_follow_up import check_no_concurrent_reminders, on_calls_sent
 from secretariat.features.dues.text.letter_template_types import (
     ACCOUNT_STATEMENT,
@@ -89,16 +88,14 @@ def find_dues_field_route(field: MergeField, _text: Correspondence, party_id: in
 
 _declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=find_dues_field_route)
 KINDS = (
-    _declare(template=DUES_CALL, stale_checks=_DEBT_CHECKS, on_queued=confirm_enrolment_link, on_sent=on_calls_sent),
+    _declare(template=DUES_CALL, stale_checks=_DEBT_CHECKS, on_sent=on_calls_sent),
     _declare(
         template=RENEWAL,
         stale_checks={**MEMBERS_ONLY, has_renewed: StaleReason.RENEWED, has_renewal_price_changed: StaleReason.PRICE},
-        on_queued=confirm_enrolment_link,
     ),
     _declare(
         template=RENEWAL_NOTICE,
         stale_checks={**MEMBERS_ONLY, has_renewed: StaleReason.RENEWED, has_price_list_changed: StaleReason.PRICE},
-        on_queued=confirm_enrolment_link,
     ),
     _declare(
         template=HEADCOUNT_REQUEST,

@@ -7,23 +7,29 @@ import pytest
 import zxingcpp
 
 from secretariat.application import Application
-from secretariat.core.errors import OperationCancelledError, UserError
-from secretariat.core.questions import ActionQuestion, answering
+from secretariat.core.errors import UserError
 from secretariat.features.association.commands import UpdateAssociation
-from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.members.rules.members import Channel
+from secretariat.features.dues.rows.enrolment_sheets import SheetAudience
+from secretariat.features.mail.letter_correspondence import LetterCorrespondence
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
+from tests.helpers.enrolment_sheets import print_sheets, read_pdf
+from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import render_grey_page
 from tests.helpers.renewing_club import RenewingClub
 
 LINK = "https://www.example.org/associations/chorale-la-cle-des-champs/adhesions/adhesion-saison-2027-2028?a=1&b=2"
+SHORT_LINK = "https://example.org/adhesion"
 
 
-def save_link(app: Application, link: str) -> None:
+def save_link(app: Application, link: str, year: int | None = None) -> None:
     detail = app.association.detail()
     app.association.update_association(
         UpdateAssociation(
-            version=detail.version, territory=detail.territory, enrolment_url=link, iban="FR7699999000010001234567809"
+            version=detail.version,
+            territory=detail.territory,
+            enrolment_url=link,
+            enrolment_url_year=year,
+            iban="FR7699999000010001234567809",
         )
     )
 
@@ -62,47 +68,23 @@ def test_a_text_that_is_no_usable_link_is_refused(app: Application, text: str) -
         save_link(app, text)
 
 
-@pytest.mark.parametrize("is_removed", [False, True], ids=["kept", "removed"])
-def test_opening_a_season_asks_once_whether_the_link_still_serves(app: Application, is_removed: bool) -> None:
+def read_first_letter(letters: LetterCorrespondence) -> str:
+    return render_letter_text(letters.build_letter(letters.addressees[0], by_email=True))
+
+
+@pytest.mark.parametrize("year", [2026, 2027, None])
+def test_the_papers_of_a_season_without_new_prices_give_no_link_of_another(app: Application, year: int | None) -> None:
     club = RenewingClub(app)
-    save_link(app, LINK)
-    questions: list[ActionQuestion] = []
-
-    def answer(question: ActionQuestion) -> bool:
-        questions.append(question)
-        return is_removed
-
-    with answering(answer):
-        club.open_next_season()
-        club.open_next_season()
-
-    assert [(LINK in question.text, question.has_default) for question in questions] == [(True, False)]
-    letters = app.dues_letters.prepare_renewals(2027, [club.anne])
-    text = render_letter_text(letters.build_letter(letters.addressees[0], by_email=True))
-    assert (LINK in text) is not is_removed
-
-
-@pytest.mark.parametrize("is_priced", [False, True], ids=["same prices", "new prices"])
-def test_a_season_without_new_prices_asks_about_the_link_at_its_first_letter(app: Application, is_priced: bool) -> None:
-    club = RenewingClub(app)
-    save_link(app, LINK)
-    if is_priced:
-        club.open_next_season()
+    save_link(app, SHORT_LINK, year)
     club.go_to(date(2027, 9, 5))
-    questions: list[ActionQuestion] = []
+    papers = [
+        read_pdf(print_sheets(app, SheetAudience.BLANK_PERSON)),
+        read_first_letter(app.dues_letters.prepare_renewals(2027, [club.anne])),
+        read_first_letter(app.dues_letters.prepare_renewal_notices(2027, [club.anne])),
+    ]
+    newcomer = add_person(app, "Karim Amar", joined_on=app.today)
+    club.go_to(date(2027, 12, 5))
+    papers.append(read_first_letter(app.dues_letters.prepare_reminders([newcomer])))
 
-    def send(party_id: int, *, is_link_right: bool) -> None:
-        def answer(question: ActionQuestion) -> bool:
-            questions.append(question)
-            return not is_link_right
-
-        letters = app.dues_letters.prepare_renewals(2027, [party_id])
-        with answering(answer):
-            queue_mailing(app, letters, {party_id: (Channel.PAPER,)}, enclosures=())
-
-    if not is_priced:
-        with pytest.raises(OperationCancelledError):
-            send(club.anne, is_link_right=False)
-    send(club.anne, is_link_right=True)
-    send(club.michel, is_link_right=True)
-    assert [LINK in question.text for question in questions] == ([] if is_priced else [True, True])
+    assert [SHORT_LINK in text for text in papers] == [year != 2026] * len(papers)
+    assert (SHORT_LINK in read_first_letter(app.dues_letters.prepare_reminders([club.paul]))) is (year != 2027)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from datetime import date
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.core import locale_formatting
 from secretariat.core.email_validation import check_email
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.identifier_validation import check_bic, check_iban, check_ridet, check_rna, check_siret
 from secretariat.core.member_kind import MemberKind
@@ -25,6 +28,7 @@ from secretariat.features.association.rules import (
     YEAR_KIND_LABELS,
     MembershipYearKind,
     Territory,
+    compute_membership_period,
 )
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import FormSection
@@ -37,6 +41,8 @@ from secretariat.ui.widgets.value_edits import CountEdit
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+
+_EVERY_SEASON = "all"
 
 
 class IdentitySection(FormSection):
@@ -51,6 +57,7 @@ class IdentitySection(FormSection):
         self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
         self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in range(1, 13)])
         self.member_kind = ComboField([(kind, _(kind.label)) for kind in MemberKind])
+        self.link_season = ComboField()
 
         self._add_identity_fields(self.form)
         self._add_address_fields(self.form)
@@ -136,11 +143,14 @@ class IdentitySection(FormSection):
             "enrolment_url",
             _("Enrolment or payment link"),
             link,
-            12,
+            8,
             check=make_field_validator(check_web_link),
             help=_("Optional. It appears in renewals, calls and reminders of dues, with a QR code on paper."),
         )
-        restrict(Permission.MONEY, iban, bic, holder, link)
+        form.add("enrolment_url_year", _("Valid for"), self.link_season, 4)
+        # Another page is seldom for the same season.
+        link.textEdited.connect(lambda _text: self.link_season.set_value(None))
+        restrict(Permission.MONEY, iban, bic, holder, link, self.link_season)
 
         form.add(
             "currency",
@@ -169,9 +179,11 @@ class IdentitySection(FormSection):
 
         self._detail = detail
         self.delete_example.setVisible(detail.is_demonstration and self.app.store.file is not None)
+        self.link_season.set_options(self._list_link_seasons(detail))
         self.fill(
             {key: getattr(detail, key) for key in self.form.fields}
             | {
+                "enrolment_url_year": (detail.enrolment_url_year or _EVERY_SEASON) if detail.enrolment_url else None,
                 "siret": locale_formatting.format_siret(detail.siret) if detail.siret else "",
                 "iban": locale_formatting.format_iban(detail.iban) if detail.iban else "",
                 "phone": locale_formatting.format_phone(detail.phone) if detail.phone else "",
@@ -182,6 +194,14 @@ class IdentitySection(FormSection):
         self._update_month_field()
         self._update_ridet_field()
         self._show_company_fields(detail)
+
+    def _list_link_seasons(self, detail: AssociationDetail) -> list[tuple[int | str | None, str]]:
+        """List the seasons that the link may be for: the running one, the next and its own."""
+        find_season = partial(compute_membership_period, detail.year_kind, detail.year_start_month)
+        running = find_season(self.context.today()).year
+        years = sorted({running, running + 1, detail.enrolment_url_year or running})
+        seasons = [(year, find_season(date(year, 12, 31)).label) for year in years]
+        return [(None, ""), *seasons, (_EVERY_SEASON, _("Every year"))]
 
     def _show_company_fields(self, detail: AssociationDetail | None) -> None:
         """Hide from a club the fields that it has not filled, unless its grants or invoices need its SIRET."""
@@ -210,6 +230,10 @@ class IdentitySection(FormSection):
         assert self._detail is not None
         if values["year_kind"] is not MembershipYearKind.FIXED:
             values["year_start_month"] = 1
+        if values["enrolment_url"] and values["enrolment_url_year"] is None:
+            raise ValidationError({"enrolment_url_year": UserError(N_("Choose the year that this link is for."))})
+        if values["enrolment_url_year"] == _EVERY_SEASON:
+            values["enrolment_url_year"] = None
         return UpdateAssociation(version=self._detail.version, **values)
 
     def execute_command(self, app: Application, command: UpdateAssociation) -> None:

@@ -328,8 +328,8 @@ def _list_payment_parts(offer: SheetOffer, member: SheetMember) -> tuple[FormPar
         bic = f"BIC {association.bic}" if association.bic else ""
         account = join_details(f"IBAN {format_iban(association.iban)}", bic, holder)
         ways.append(TickLine(pgettext("means", "Transfer"), account))
-    if association.enrolment_url:
-        ways.append(TickLine(pgettext("means", "Online"), association.enrolment_url))
+    if url := association.get_enrolment_url(offer.season.year):
+        ways.append(TickLine(pgettext("means", "Online"), url))
     if not member.is_organisation:
         ways.append(TickLine(pgettext("means", "Cash")))
         if offer.means:

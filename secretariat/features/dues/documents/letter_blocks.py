@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -197,20 +197,18 @@ def _list_receipt_parts(payment: PaymentRow) -> list[tuple[str, Decimal]]:
     return parts
 
 
-def build_enrolment_link(association: AssociationDetail) -> LetterLink | None:
-    """Build the link to the association's page for enrolling or paying, or return None if it has none."""
-    if not association.enrolment_url:
-        return None
-    return LetterLink(label=_("Online enrolment or payment"), address=association.enrolment_url)
+def build_enrolment_link(url: str) -> LetterLink | None:
+    """Build the link to the association's page for enrolling or paying, or return None if ``url`` is empty."""
+    return LetterLink(label=_("Online enrolment or payment"), address=url) if url else None
 
 
 def build_payment_instructions(
-    association: AssociationDetail, owed: Decimal | None, reference: str, *, with_link: bool = False
+    association: AssociationDetail, owed: Decimal | None, reference: str, *, years: Collection[int] = ()
 ) -> PaymentInstructions:
     """Build the « How to pay » block for transfer or cheque, with a transfer QR code for euros.
 
-    ``with_link`` adds the association's enrolment link, if it has one. That page is for dues only. If the reader
-    works out what is ``owed``, it is None, and there is no QR code.
+    ``years`` are the starting years of the seasons whose dues are asked. The enrolment link is added if it serves them
+    all. If the reader works out what is ``owed``, it is None, and there is no QR code.
     """
     amount = "" if owed is None else format_money(owed, association.currency)
     holder = association.account_holder or association.name
@@ -226,7 +224,8 @@ def build_payment_instructions(
     )
 
     title = _("How to pay")
-    link = build_enrolment_link(association) if with_link else None
+    has_link = bool(years) and all(map(association.get_enrolment_url, years))
+    link = build_enrolment_link(association.enrolment_url) if has_link else None
     if link is not None:
         # The page may be a form that takes no money, so the other ways to pay remain.
         title = _("Payment by transfer or cheque") if association.iban else _("Payment by cheque")

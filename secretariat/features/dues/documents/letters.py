@@ -71,7 +71,7 @@ class DebtLetters(LetterCorrespondence):
                 self.stationery.association,
                 debtor.owed,
                 join_due_references(debtor.dues),
-                with_link=any(due.is_due for due in debtor.dues),
+                years={due.year for due in debtor.dues if due.is_due},
             )
         return None
 

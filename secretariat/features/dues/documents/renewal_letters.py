@@ -89,7 +89,7 @@ class RenewalLetters(RenewalCorrespondence):
 
         to_pay = sum((due.owed for due in dues), ZERO) - credit + arrears
         if to_pay <= 0 and not classless_names:
-            return build_enrolment_link(association)
+            return build_enrolment_link(association.get_enrolment_url(dues[0].year))
 
         # No due exists yet, so the reference is the season and the members' names.
         subject = pgettext("column", "Dues {year}", year=dues[0].label)
@@ -98,7 +98,7 @@ class RenewalLetters(RenewalCorrespondence):
             association,
             None if classless_names else to_pay,
             f"{subject} {names}"[:MAX_REFERENCE_LENGTH],
-            with_link=True,
+            years={due.year for due in dues},
         )
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
@@ -128,7 +128,7 @@ class RenewalLetters(RenewalCorrespondence):
             "year": first.label,
             "period": _("from {start} to {end}", start=format_date(first.starts_on), end=format_date(first.ends_on)),
             "membership": membership,
-            "enrolment_link": self.stationery.association.enrolment_url,
+            "enrolment_link": self.stationery.association.get_enrolment_url(first.year),
             "has_sheet": self.has_sheet,
             "expected": format_total(expected),
             "total_to_pay": format_total(expected - credit + debt),

@@ -32,14 +32,14 @@ class RenewalNotices(RenewalCorrespondence):
         if placeholder == PRICE_LIST:
             return _build_price_list(offer, is_organisation=self.readers[addressee.party_id].is_organisation)
         reference = _("Dues {year} and the member’s name", year=offer.season.label)
-        return build_payment_instructions(offer.association, None, reference, with_link=True)
+        return build_payment_instructions(offer.association, None, reference, years={offer.season.year})
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         offer = self._get_offer(addressee)
         return {
             "year": offer.season.label,
             "price_notes": " ".join(list_price_notes(offer)),
-            "enrolment_link": offer.association.enrolment_url,
+            "enrolment_link": offer.association.get_enrolment_url(offer.season.year),
             "has_sheet": self.has_sheet,
         }
 

@@ -206,7 +206,6 @@ def test_a_new_season_offers_a_stopped_class_only_if_she_ticks_it(
         SaveEnrolment(party_ids=tuple(row.pupils), year=year, edit=edit, lowerings=lowerings, closed_id=row.id)
     )
     window.context.ask_choices = lambda _parent, question: (None,) * len(question.fields)
-    window.context.choose = lambda _parent, _question: False  # keeps the enrolment link
 
     dialog = NewSeasonDialog(page, window.context, dues.season_draft(year + 1))
     dialog.open()
