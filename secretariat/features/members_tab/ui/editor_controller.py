@@ -242,7 +242,6 @@ class MemberEditorController(QObject):
         self._after_save = None
         if editor is not None:
             editor.hide()
-            editor.setParent(None)
             editor.deleteLater()
 
     def _reduce_columns(self) -> None:

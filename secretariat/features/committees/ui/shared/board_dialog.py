@@ -78,6 +78,10 @@ class BoardForm(BoardTable):
         if not self.is_commission:
             text = _("These people were already in office. There is nothing to declare.")
             self.add("is_undated", _("First entry"), QCheckBox(text), 9, value=choices.is_first_entry)
+
+    def add_rows(self) -> None:
+        """Add the first rows. Call it once the form is in its dialog, since a new parent restyles every field."""
+        choices = self._choices
         self.show_lines(choices.lines)
 
         # A first bureau starts with those whom the members' records name, and with the three usual offices.
@@ -318,6 +322,7 @@ class BoardDialog(FormDialog):
             size=QSize(1260, 720),
             draft_name=f"board:{commission_id or 0}",
         )
+        form.add_rows()
         self._commission_id = commission_id
         self._shown_day = form.day
         self.assumes_first_entry = False
