@@ -1,6 +1,7 @@
 """Store files in the database, addressed by the digest of their content."""
 
 import hashlib
+from collections.abc import Sequence
 from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
@@ -14,6 +15,7 @@ from secretariat.core.locale_formatting import format_file_size
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
 from secretariat.db.column_types import Json
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.model_base import Base
 
 MAX_ATTACHMENT_SIZE = 25 * 1024 * 1024
@@ -86,15 +88,25 @@ def store_attachment(session: Session, content: bytes, *, file_name: str, media_
 
     Raises ``EmptyAttachmentError`` or ``AttachmentTooLargeError``.
     """
-    check_attachment_size(content, file_name)
-    digest = hashlib.sha256(content).hexdigest()
-    if session.scalar(select(attachment.c.digest).where(attachment.c.digest == digest)) is None:
-        session.execute(
-            insert(attachment).values(
-                digest=digest, file_name=file_name, media_type=media_type, size=len(content), content=content
-            )
-        )
+    (digest,) = store_attachments(session, [content], file_name=file_name, media_type=media_type)
     return digest
+
+
+def store_attachments(session: Session, contents: Sequence[bytes], *, file_name: str, media_type: str) -> list[str]:
+    """Store several contents like :func:`store_attachment`, and return their digests in the same order."""
+    for content in contents:
+        check_attachment_size(content, file_name)
+    digests = [hashlib.sha256(content).hexdigest() for content in contents]
+
+    missing = dict(zip(digests, contents, strict=True))
+    for condition in iter_id_filters(attachment.c.digest, set(digests)):
+        for digest in session.scalars(select(attachment.c.digest).where(condition)):
+            del missing[digest]
+
+    if missing:
+        rows = [{"digest": digest, "size": len(content), "content": content} for digest, content in missing.items()]
+        session.execute(insert(attachment).values(file_name=file_name, media_type=media_type), rows)
+    return digests
 
 
 def store_attachment_text(session: Session, digest: str, pages: list[str]) -> None:

@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Mapping
 from pathlib import Path
-
-from sqlalchemy import select
 
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.core.structs import Struct
-from secretariat.db.attachments import read_attachment_file, store_attachment
+from secretariat.db.attachments import read_attachment_file, store_attachments
 from secretariat.db.server_limits import wait_for_other_imports
+from secretariat.db.statement_cache import load_record_groups, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.models import MemberPhoto, Party
@@ -46,13 +46,12 @@ class PhotosService(BaseService):
         portrait = _read_portrait(source)
         with self._store.write() as unit:
             unit.label(N_("Photo saved: {name}"), name=unit.get(Party, party_id).name)
-            self._replace_photo(unit, party_id, portrait)
+            self._replace_photos(unit, {party_id: portrait})
 
     def remove_photo(self, party_id: int) -> None:
         with self._store.write() as unit:
             unit.label(N_("Photo removed: {name}"), name=unit.get(Party, party_id).name)
-            if photo := _find_photo(unit, party_id):
-                unit.delete(photo)
+            unit.delete(*load_records_by(unit.session, MemberPhoto.party_id, party_id))
 
     def import_folder(self, folder: Path, progress: Progress | None = None) -> PhotoImportReport:
         """Give each member the picture that bears their name or number, as one undo step.
@@ -73,8 +72,7 @@ class PhotosService(BaseService):
         if portraits:
             with self._store.write(N_("Photos imported: {count}"), count=len(portraits)) as unit:
                 wait_for_other_imports(unit.session.connection(), progress)
-                for party_id, portrait in portraits.items():
-                    self._replace_photo(unit, party_id, portrait)
+                self._replace_photos(unit, portraits)
         return PhotoImportReport(count=len(portraits), problems=tuple(problems))
 
     def _match_pictures(self, folder: Path) -> tuple[dict[int, Path], list[str]]:
@@ -104,20 +102,21 @@ class PhotosService(BaseService):
                 problems.append(_("“{name}” is not the only picture of this member. Keep only one.", name=file.name))
         return pictures, problems
 
-    def _replace_photo(self, unit: WriteUnit, party_id: int, portrait: bytes) -> None:
-        if unit.get(Party, party_id).kind is not PartyKind.PERSON:
+    def _replace_photos(self, unit: WriteUnit, portraits: Mapping[int, bytes]) -> None:
+        """Store portraits, given by party id. A person who already has hers keeps its date."""
+        if any(party.kind is not PartyKind.PERSON for party in unit.get_all(Party, portraits).values()):
             raise UserError(N_("Only a person can have a photo."))
 
-        digest = store_attachment(unit.session, portrait, file_name="photo.jpg", media_type="image/jpeg")
-        if former := _find_photo(unit, party_id):
-            if former.digest == digest:
-                return
-            unit.delete(former)
-        unit.add(MemberPhoto(party_id=party_id, digest=digest, added_on=self._today(unit)))
-
-
-def _find_photo(unit: WriteUnit, party_id: int) -> MemberPhoto | None:
-    return unit.session.scalar(select(MemberPhoto).filter_by(party_id=party_id))
+        digests = store_attachments(unit.session, [*portraits.values()], file_name="photo.jpg", media_type="image/jpeg")
+        former = load_record_groups(unit.session, MemberPhoto.party_id, portraits)
+        today = self._today(unit)
+        photos = [
+            MemberPhoto(party_id=party_id, digest=digest, added_on=today)
+            for party_id, digest in zip(portraits, digests, strict=True)
+            if not any(photo.digest == digest for photo in former[party_id])
+        ]
+        unit.delete(*(replaced for photo in photos for replaced in former[photo.party_id]))
+        unit.add_all(photos)
 
 
 def _read_portrait(source: Path | bytes) -> bytes:
