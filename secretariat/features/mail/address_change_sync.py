@@ -29,8 +29,12 @@ def redirect_pending_emails(unit: WriteUnit) -> None:
     # Somebody who changes employer does not take the former one's mail along.
     former_contact_emails = {change.before["email"] for change in unit.find_deleted_rows(Contact)}
 
-    for old, new in {(before.get("email"), after.get("email")) for before, after in corrected}:
-        if not old or not new or old in former_contact_emails:
+    changes = {(before.get("email"), after.get("email")) for before, after in corrected}
+    pending = select(Message.address).where(Message.state.in_(_PENDING_STATES)).distinct()
+    pending_addresses = set(unit.session.scalars(pending)) if any(map(all, changes)) else set()
+
+    for old, new in changes:
+        if not old or not new or old in former_contact_emails or old not in pending_addresses:
             continue
 
         messages = _lock_messages_to_redirect(unit, old, new)

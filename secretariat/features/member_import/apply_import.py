@@ -25,7 +25,7 @@ from secretariat.features.members.mutations.company_groups import set_parents_by
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
 from secretariat.features.members.mutations.contacts import set_roles
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
-from secretariat.features.members.mutations.edit_member import edit_party, set_size
+from secretariat.features.members.mutations.edit_member import edit_parties, set_size
 from secretariat.features.members.mutations.find_or_create_persons import (
     build_contact_values,
     build_person,
@@ -64,9 +64,13 @@ def save_person_lines(
     ids = _insert_members(unit, drafts, list(map(joining_ids.get, lines.new_members)), groups, today, progress)
     new_ids = dict(zip(lines.new_members, ids, strict=True))
 
+    edits = []
     for done, update in enumerate(lines.updates):
         progress.update(done, len(lines.updates), _("Updating the members"))
-        _apply_member_change(unit, update, groups, territory, today)
+        if edit := _build_edit(update, groups, territory):
+            edits.append(edit)
+    edit_parties(unit, edits)
+    _save_sizes_and_contacts(unit, lines.updates, today)
     _change_states(unit, lines.updates, today)
     ids += [update.member.party_id for update in lines.updates]
     set_parents_by_name(unit, ((id_, written.get("parent", "")) for id_, written in zip(ids, values, strict=True)))
@@ -80,9 +84,10 @@ def save_person_lines(
 def _save_consents(unit: WriteUnit, consents: Sequence[tuple[int, NewConsent]]) -> None:
     given = [(party_id, consent) for party_id, consent in consents if consent.withdrawn_on is None]
     unit.add_all([Consent(party_id=party_id, **Consent.column_values(consent)) for party_id, consent in given])
-    for party_id, consent in consents:
-        if consent.withdrawn_on:
-            withdraw_party_consent(unit, party_id, consent.purpose, consent.withdrawn_on, consent.wording)
+    with unit.batch():
+        for party_id, consent in consents:
+            if consent.withdrawn_on:
+                withdraw_party_consent(unit, party_id, consent.purpose, consent.withdrawn_on, consent.wording)
 
 
 def _save_families(unit: WriteUnit, families: FamilyLines, member_ids: Mapping[int, int]) -> None:
@@ -95,14 +100,15 @@ def _save_families(unit: WriteUnit, families: FamilyLines, member_ids: Mapping[i
     }
 
     guardians = load_persons(unit, {*families.guardian_details, *guardian_ids.values()})
-    for party_id, details in families.guardian_details.items():
-        for key, value in details.items():
-            setattr(guardians[party_id], key, value)
-    for line in families.guardians:
-        guardian = guardians[resolve_ref(line.guardian_ref, ids)]
-        guardian.email = guardian.email or line.email
-        if not guardian.mobile and guardian.phone != line.mobile:
-            guardian.mobile = line.mobile
+    with unit.batch():
+        for party_id, details in families.guardian_details.items():
+            for key, value in details.items():
+                setattr(guardians[party_id], key, value)
+        for line in families.guardians:
+            guardian = guardians[resolve_ref(line.guardian_ref, ids)]
+            guardian.email = guardian.email or line.email
+            if not guardian.mobile and guardian.phone != line.mobile:
+                guardian.mobile = line.mobile
 
     for party_id in sorted(families.leaving_ids):
         remove_from_household(unit, party_id)
@@ -171,12 +177,26 @@ def _build_column_values(drafts: Sequence[MemberImportDraft], groups: ImportGrou
     return columns
 
 
-def _apply_member_change(
-    unit: WriteUnit, change: MemberImportUpdate, groups: ImportGroupIds, territory: Territory, today: date
-) -> None:
-    """Apply an imported change to one existing member and its contacts.
+def _save_sizes_and_contacts(unit: WriteUnit, changes: Sequence[MemberImportUpdate], today: date) -> None:
+    contact_rows = [row for change in changes for row, _edits in change.contacts]
+    contacts = unit.get_all(Contact, [row.id for row in contact_rows])
+    persons = unit.get_all(Party, {row.person_id for row in contact_rows})
+    with unit.batch():
+        for change in changes:
+            stored = change.member
+            for measure in SizeMeasure:
+                if measure in change.values:
+                    set_size(unit, stored.party_id, measure, change.values[measure], change.values[measure.date_key])
+            for contact in change.new_contacts:
+                _add_contact(unit, stored.party_id, contact, len(stored.contacts), today)
+            for row, edits in change.contacts:
+                _edit_contact(unit, contacts[row.id], persons[row.person_id], edits, today)
 
-    Raises ``ValidationError``, or an error if the member number is taken or the record was changed meanwhile.
+
+def _build_edit(change: MemberImportUpdate, groups: ImportGroupIds, territory: Territory) -> EditMember | None:
+    """Build the command that edits a member's record, or return None if the change leaves its fields alone.
+
+    Raises ``ValidationError``.
     """
     stored = change.member
     values = change.values
@@ -191,20 +211,9 @@ def _apply_member_change(
     if any(key.startswith(("postal.", "billing.")) for key in values):
         edited_values["addresses"] = tuple(_iter_addresses({**stored.values, **values}))
 
-    if edited_values:
-        edit_party(
-            unit, EditMember(party_id=stored.party_id, version=stored.version, territory=territory, **edited_values)
-        )
-
-    for measure in SizeMeasure:
-        if measure in values:
-            set_size(unit, stored.party_id, measure, values[measure], values[measure.date_key])
-
-    for contact in change.new_contacts:
-        _add_contact(unit, stored.party_id, contact, len(stored.contacts), today)
-
-    for row, edits in change.contacts:
-        _edit_contact(unit, row.id, row.person_id, edits, today)
+    if not edited_values:
+        return None
+    return EditMember(party_id=stored.party_id, version=stored.version, territory=territory, **edited_values)
 
 
 def _change_states(unit: WriteUnit, updates: Iterable[MemberImportUpdate], today: date) -> None:
@@ -217,10 +226,8 @@ def _change_states(unit: WriteUnit, updates: Iterable[MemberImportUpdate], today
             )
 
 
-def _edit_contact(unit: WriteUnit, contact_id: int, person_id: int, edits: Mapping[str, Any], today: date) -> None:
+def _edit_contact(unit: WriteUnit, contact: Contact, person: Party, edits: Mapping[str, Any], today: date) -> None:
     """Write each edited field to the contact or to its person, whichever has it."""
-    contact = unit.get(Contact, contact_id)
-    person = unit.get(Party, person_id)
     for key, value in edits.items():
         if key == "roles":
             set_roles(unit, contact, value, today)
@@ -230,7 +237,6 @@ def _edit_contact(unit: WriteUnit, contact_id: int, person_id: int, edits: Mappi
             setattr(person, key, value)
 
     update_party_names(person)
-    unit.session.flush()
 
 
 def _iter_addresses(values: Mapping[str, Any]) -> Iterable[NewAddress]:

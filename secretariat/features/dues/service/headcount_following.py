@@ -3,13 +3,13 @@
 See docs/design/money.md#scales.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
-from typing import Any
 
-from sqlalchemy import Select, select
+from sqlalchemy import select
 
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.record_changes import load_size_dates
@@ -36,6 +36,8 @@ def follow_headcounts(unit: WriteUnit) -> None:
 
 
 def _follow_sizes(unit: WriteUnit, measure: SizeMeasure, entered_dates: Mapping[int, set[date]]) -> None:
+    model = SIZE_MODELS[measure]
+    sizes = load_record_groups(unit.session, model.party_id, entered_dates, model.counted_on)
     years = select(Enrolment.year).where(narrow_to_parties(Enrolment.party_id, entered_dates.keys()))
     for campaign in unit.session.scalars(
         select(Campaign).where(Campaign.year.in_(years)).order_by(Campaign.year)
@@ -46,9 +48,7 @@ def _follow_sizes(unit: WriteUnit, measure: SizeMeasure, entered_dates: Mapping[
 
         for party_id in sorted(entered_dates.keys() & repricing.members.keys()):
             state = repricing.find_state(party_id)
-            used = _find_size(
-                unit, SIZE_MODELS[measure], party_id, state.due.called_on if state else campaign.called_on
-            )
+            used = _find_size(sizes[party_id], state.due.called_on if state else campaign.called_on)
             if used is not None and used.counted_on in entered_dates[party_id]:
                 _recount(repricing, party_id, used.count, state.due if state else None)
 
@@ -59,9 +59,9 @@ def _follow_sizes(unit: WriteUnit, measure: SizeMeasure, entered_dates: Mapping[
             unit.notices.append(format_kept_amounts(kept, season))
 
 
-def _find_size(unit: WriteUnit, model: type[DatedSize], party_id: int, called_on: date) -> DatedSize | None:
-    query: Select[Any] = select(model).where(model.party_id == party_id, model.counted_on <= called_on)
-    return unit.session.scalars(query.order_by(model.counted_on.desc())).first()
+def _find_size(sizes: Sequence[DatedSize], called_on: date) -> DatedSize | None:
+    """Return the size that a call uses, among a member's sizes in date order."""
+    return next((size for size in reversed(sizes) if size.counted_on <= called_on), None)
 
 
 def _recount(repricing: Repricing, party_id: int, count: int, due: Due | None) -> None:

@@ -28,6 +28,8 @@ from secretariat.features.members.mutations.households import (
     remove_from_household,
 )
 from secretariat.features.members.queries.households import (
+    is_ward,
+    load_children,
     load_household_id,
     load_wards,
     share_household,
@@ -122,10 +124,11 @@ def _drop_copied_details(child: Party, guardian: Party) -> None:
         child.mobile = ""
 
 
-def drop_details_copied_from(unit: WriteUnit, guardian: Party) -> None:
-    """Clear the copies of a guardian's e-mail address and phone on her children's records, before hers change."""
-    for ward in load_wards(unit.session, guardian.id, load_today(unit)):
-        _drop_copied_details(unit.get(Party, ward.party_id), guardian)
+def drop_details_copied_from(unit: WriteUnit, guardian: Party, children: Sequence[Party]) -> None:
+    """Clear the copies of a guardian's e-mail address and phone on her minor children's records, before hers change."""
+    for child in children:
+        if is_ward(child, load_today(unit)):
+            _drop_copied_details(child, guardian)
 
 
 def set_guardian_details(unit: WriteUnit, minor_id: int, details: GuardianDetails) -> None:
@@ -140,7 +143,7 @@ def set_guardian_details(unit: WriteUnit, minor_id: int, details: GuardianDetail
         _replace_with_namesake(unit, minor_id, guardian, others, details)
         return
 
-    drop_details_copied_from(unit, guardian)
+    drop_details_copied_from(unit, guardian, load_children(unit.session, [guardian.id])[guardian.id])
     if not isinstance(details.email, Unchanged):
         guardian.email = details.email
     if not isinstance(details.phone, Unchanged):

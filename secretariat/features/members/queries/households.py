@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Collection
 from datetime import date
 from typing import Any
 
 from sqlalchemy import Select, exists, select
 from sqlalchemy.orm import Session
 
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.features.members.models import Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.rows import RelativeRow
 from secretariat.features.members.rules.age import is_adult, is_minor
@@ -85,6 +87,21 @@ def load_wards(session: Session, party_id: int, on: date) -> tuple[RelativeRow, 
     return tuple(row for row in _load_relatives(session, children, on) if row.is_minor)
 
 
+def load_children(session: Session, guardian_ids: Collection[int]) -> defaultdict[int, list[Party]]:
+    """Load by guardian id the persons of whom she is the recorded guardian, even those who are now adults."""
+    children = defaultdict[int, list[Party]](list)
+    query = select(Guardianship.guardian_id, Party).join(Party, Party.id == Guardianship.minor_id)
+    for condition in iter_id_filters(Guardianship.guardian_id, guardian_ids):
+        for guardian_id, child in session.execute(query.where(condition)):
+            children[guardian_id].append(child)
+    return children
+
+
+def is_ward(child: Party, on: date) -> bool:
+    """Return whether a person's recorded guardian still acts for her on a date."""
+    return not is_adult(child.born_on, on)
+
+
 def _load_relatives(session: Session, party_ids: Select[Any], on: date) -> list[RelativeRow]:
     query = select(
         Party,
@@ -102,7 +119,7 @@ def _load_relatives(session: Session, party_ids: Select[Any], on: date) -> list[
             email=party.email,
             phone=party.mobile or party.phone,
             is_member=bool(is_member),
-            is_minor=not is_adult(party.born_on, on) if has_guardian else is_minor(party.born_on, on),
+            is_minor=is_ward(party, on) if has_guardian else is_minor(party.born_on, on),
         )
         for party, is_member, has_guardian in session.execute(query.order_by(Party.sort_key, Party.id))
     ]

@@ -33,7 +33,7 @@ from secretariat.features.members.mutations.bulk_insert import (
     make_person_member,
 )
 from secretariat.features.members.mutations.edit_member import (
-    edit_party,
+    edit_parties,
     load_latest_membership,
     set_size,
     toggle_party_kind,
@@ -195,7 +195,7 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
         """
         with self._store.write(N_("Member {name} changed"), name="") as unit:
             old_home = load_home(unit, command.party_id, self._today(unit))
-            party = edit_party(unit, command)
+            (party,) = edit_parties(unit, [command])
 
             link_relatives(unit, party.id, command)
             if party.kind is PartyKind.PERSON:
