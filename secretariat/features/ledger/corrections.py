@@ -3,6 +3,7 @@
 The correction of a mistake takes the date of the fact that it corrects. A new fact takes the date on which it happens.
 """
 
+from collections.abc import Collection
 from datetime import date
 
 from sqlalchemy import func, select
@@ -11,6 +12,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date, join_texts
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
 from secretariat.features.ledger.models import (
@@ -97,32 +99,56 @@ def load_first_changeable_date(unit: WriteUnit, receivable: Receivable) -> date:
     It is normally the day on which the debt arose. An invoice fixes the debt until a credit note cancels it, so the
     date is then that of this credit note, or today while the invoice stands, even lowered.
     """
+    return load_first_changeable_dates(unit, [receivable])[receivable.id]
+
+
+def load_first_changeable_dates(unit: WriteUnit, receivables: Collection[Receivable]) -> dict[int, date]:
+    """Load by id the :func:`load_first_changeable_date` of several debts."""
+    query = select(InvoiceItem.receivable_id, Invoice.cancels_id, Invoice.issued_on).join_from(InvoiceItem, Invoice)
+    last_invoices = {}
+    for condition in iter_id_filters(InvoiceItem.receivable_id, [receivable.id for receivable in receivables]):
+        last_invoices |= {
+            row.receivable_id: row for row in unit.session.execute(query.where(condition).order_by(Invoice.id))
+        }
+
     today = load_today(unit)
-    query = select(Invoice).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
-    last = unit.session.scalar(query.order_by(Invoice.id.desc()).limit(1))
+    renewal_dates = _load_renewal_dates(unit, receivables)
+    dates = {}
+    for receivable in receivables:
+        last = last_invoices.get(receivable.id)
+        if last is None:
+            dates[receivable.id] = min(receivable.called_on, renewal_dates.get(receivable.id, today))
+        elif last.cancels_id is None:
+            dates[receivable.id] = today
+        else:
+            dates[receivable.id] = min(max(receivable.called_on, last.issued_on), today)
+    return dates
 
-    if last is None:
-        return min(receivable.called_on, _load_renewal_date(unit, receivable) or today)
-    if last.cancels_id is None:
-        return today
-    return min(max(receivable.called_on, last.issued_on), today)
 
-
-def _load_renewal_date(unit: WriteUnit, receivable: Receivable) -> date | None:
-    """Load the day of an early renewal, or of its first payment if that is earlier; None for any other debt."""
-    if receivable.renewed_on is None:
-        return None
-
-    first_payment = select_splits(func.min(Transaction.booked_on)).where(Split.receivable_id == receivable.id)
-    return min(receivable.renewed_on, unit.session.scalar(first_payment) or date.max)
+def _load_renewal_dates(unit: WriteUnit, receivables: Collection[Receivable]) -> dict[int, date]:
+    """Load by id the day of each early renewal, or of its first payment if that is earlier. Other debts have none."""
+    dates = {receivable.id: receivable.renewed_on for receivable in receivables if receivable.renewed_on}
+    query = select_splits(Split.receivable_id, func.min(Transaction.booked_on)).group_by(Split.receivable_id)
+    for condition in iter_id_filters(Split.receivable_id, dates):
+        for receivable_id, paid_on in unit.session.execute(query.where(condition)):
+            dates[receivable_id] = min(dates[receivable_id], paid_on or date.max)
+    return dates
 
 
 def load_amount_date(unit: WriteUnit, receivable: Receivable) -> date:
     """Load the day on which a debt took its present amount. A correction of the amount takes this date."""
-    query = select(func.max(ReceivableAdjustment.noted_on)).where(ReceivableAdjustment.receivable_id == receivable.id)
+    return load_amount_dates(unit, [receivable])[receivable.id]
+
+
+def load_amount_dates(unit: WriteUnit, receivables: Collection[Receivable]) -> dict[int, date]:
+    """Load by id the :func:`load_amount_date` of several debts."""
+    line = ReceivableAdjustment
+    query = select(line.receivable_id, func.max(line.noted_on)).group_by(line.receivable_id)
     # A payment that replaces what was settled before the import does not change the price.
-    query = query.where(
-        (ReceivableAdjustment.kind != AdjustmentKind.SETTLED) | ReceivableAdjustment.payment_id.is_(None)
-    )
-    changed_on = unit.session.scalar(query) or date.min
-    return max(load_first_changeable_date(unit, receivable), min(changed_on, load_today(unit)))
+    query = query.where((line.kind != AdjustmentKind.SETTLED) | line.payment_id.is_(None))
+
+    dates = load_first_changeable_dates(unit, receivables)
+    for condition in iter_id_filters(line.receivable_id, dates):
+        for receivable_id, changed_on in unit.session.execute(query.where(condition)):
+            dates[receivable_id] = max(dates[receivable_id], min(changed_on, load_today(unit)))
+    return dates

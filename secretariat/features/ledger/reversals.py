@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import cache
 
 from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
+from secretariat.db.id_chunks import iter_id_filters
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.ledger.commands import SplitDraft
@@ -24,7 +29,7 @@ from secretariat.features.ledger.models import (
     Split,
     Transaction,
 )
-from secretariat.features.ledger.mutations import add_transaction, replace_splits, set_booking_date
+from secretariat.features.ledger.mutations import add_transaction, add_transactions, replace_splits, set_booking_date
 from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
     load_account_id_for,
@@ -112,18 +117,63 @@ def refund_credit(
 
     A refund dated before the credit existed is moved to the credit's date. Raises ``ValidationError`` on ``amount``.
     """
+    (refund,) = _refund_credits(unit, {payment_id: amount}, on, method, account_id)
+    return refund
+
+
+def _refund_credits(
+    unit: WriteUnit, amounts: Mapping[int, Decimal], on: date, method: PaymentMethod, account_id: int | None = None
+) -> list[Refund]:
+    """Do what :func:`refund_credit` does for several amounts, given by payment id."""
     session = unit.session
-    session.execute(select(Payment.id).where(Payment.id == payment_id).with_for_update())
-    payment = unit.get(Payment, payment_id)
+    for condition in iter_id_filters(Payment.id, amounts):
+        session.execute(select(Payment.id).where(condition).order_by(Payment.id).with_for_update())
+    payments = unit.get_all(Payment, amounts)
+
+    query = select_splits(Credit.payment_id, Transaction.booked_on, Split.amount)
+    query = query.join(Credit, Credit.id == Split.receivable_id).where(Transaction.booked_on.is_not(None))
+    query = query.order_by(Transaction.booked_on.desc(), Transaction.id.desc())
+    changes = defaultdict(list)
+    for condition in iter_id_filters(Credit.payment_id, amounts):
+        for payment_id, day, change in session.execute(query.where(condition)):
+            changes[payment_id].append((day, change))
+
+    load_usual_account_id = cache(lambda: load_account_id_for(session, method))
+    refunds = []
+    for payment_id, payment in payments.items():
+        day = _find_refund_date(session, payment, amounts[payment_id], changes[payment_id], on)
+        # A card payment goes back the way it came, online or not.
+        own_account_id = payment.account_id if method is PaymentMethod.CARD and payment.method is method else None
+        refund = Refund(
+            payment_id=payment_id,
+            account_id=account_id or own_account_id or load_usual_account_id(),
+            paid_on=day,
+            booked_on=day,
+            amount=-amounts[payment_id],
+            method=method,
+        )
+        refunds.append(refund)
+
+    with unit.batch():
+        for payment in payments.values():
+            unit.touch(payment)
+    add_transactions(unit, {refund: [SplitDraft(refund.amount)] for refund in refunds})
+    return refunds
+
+
+def _find_refund_date(
+    session: Session, payment: Payment, amount: Decimal, changes: Sequence[tuple[date, Decimal]], on: date
+) -> date:
+    """Return the first date from ``on`` since which a credit, whose changes are given latest first, covers an amount.
+
+    Raises ``ValidationError`` on ``amount``.
+    """
     currency = load_currency(session)
     try:
         check_amount(amount, currency)
     except UserError as error:
         raise ValidationError({"amount": error}) from error
 
-    query = select_splits(Transaction.booked_on, Split.amount).join(Credit, Credit.id == Split.receivable_id)
-    query = query.where(Credit.payment_id == payment_id, Transaction.booked_on.is_not(None))
-    changes = session.execute(query.order_by(Transaction.booked_on.desc(), Transaction.id.desc())).all()
     credit = sum((change for _day, change in changes), ZERO)
     if amount > credit:
         message = N_("The credit on payment {number} is {credit}. You cannot refund more.")
@@ -134,28 +184,27 @@ def refund_credit(
     for day, change in changes:
         credit -= change
         if credit < amount:
-            on = max(on, day)
-            break
-
-    if method is PaymentMethod.CARD and payment.method is method:  # it goes back the way it came, online or not
-        account_id = account_id or payment.account_id
-    account_id = account_id or load_account_id_for(session, method)
-
-    unit.touch(payment)
-    return add_refund(unit, payment_id, SplitDraft(-amount), on=on, account_id=account_id, method=method)
+            return max(on, day)
+    return on
 
 
-def refund_on_typed_date(unit: WriteUnit, payment_id: int, amount: Decimal, on: date, method: PaymentMethod) -> Refund:
-    """Refund like :func:`refund_credit`, but raise ``ValidationError`` on ``refunded_on`` for an impossible date."""
+def refund_on_typed_date(
+    unit: WriteUnit, amounts: Mapping[int, Decimal], on: date, method: PaymentMethod
+) -> list[Refund]:
+    """Refund amounts, given by payment id, like :func:`refund_credit`.
+
+    Raises ``ValidationError`` on ``refunded_on`` for an impossible date.
+    """
     if on > load_today(unit):
         error = UserError(N_("This date is in the future. Enter today’s date at the latest."))
         raise ValidationError({"refunded_on": error})
 
-    refund = refund_credit(unit, payment_id, amount, on, method)
-    if refund.paid_on == on:
-        return refund
+    refunds = _refund_credits(unit, amounts, on, method)
+    refund = next((refund for refund in refunds if refund.paid_on != on), None)
+    if refund is None:
+        return refunds
 
-    if refund.paid_on == unit.get(Payment, payment_id).booked_on:
+    if refund.paid_on == unit.get(Payment, refund.payment_id).booked_on:
         message = N_("This refund is before the payment, received on {date}. Check both dates.")
     else:
         message = N_("This refund is before the amount owed was lowered, on {date}. Check both dates.")

@@ -76,7 +76,9 @@ def stop_class(context: CommandContext, arguments: Namespace) -> None:
         lowerings={id_: _parse_answer(text, currency) for id_, text in answers.items() if id_ and text},
     )
 
-    for question in app.dues.quote_enrolment(command).lowerings:
+    # A quote rehearses the whole action, and serves only to give the amounts for a missing answer.
+    is_answered = arguments.mistake or all(text for id_, text in answers.items() if id_)
+    for question in () if is_answered else app.dues.quote_enrolment(command).lowerings:
         if question.chosen_amount is None:
             raise UserError(
                 N_("For “{activity}”, add {option} nothing, {option} weeks ({amount}) or a sum up to {cost}."),

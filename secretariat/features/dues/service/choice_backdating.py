@@ -4,10 +4,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import date
 from decimal import Decimal
-
-from sqlalchemy import select
+from itertools import chain
 
 from secretariat.core.structs import Struct
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.queries.due_states import DueState
@@ -18,7 +18,7 @@ from secretariat.features.dues.service.price_backdating import (
     shift_amount,
 )
 from secretariat.features.dues.service.repricing import Repricing
-from secretariat.features.ledger.corrections import load_first_changeable_date
+from secretariat.features.ledger.corrections import load_first_changeable_dates
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import FormerChoice
 from secretariat.features.members.season_rows import SeasonChoice
@@ -41,7 +41,7 @@ def backdating_choices(
     The block gives members the ``choices``, by party id, from the date ``on``; None for a mistake.
     """
     year = repricing.terms.year
-    first_on = on or max(_find_mistake_date(unit, repricing, id_, choice) for id_, choice in choices.items())
+    first_on = on or _find_mistake_date(unit, repricing, choices)
     days = _list_days(unit, repricing, first_on)
     before = _load_histories(unit, repricing, days)
     yield
@@ -55,14 +55,15 @@ def backdating_choices(
             _restore_gaps(unit, before[due_id], after)
 
 
-def _find_mistake_date(unit: WriteUnit, repricing: Repricing, party_id: int, choice: SeasonChoice) -> date:
-    """Return the day since which a member has had the rate, the activities or the discount that ``choice`` replaces."""
-    member = repricing.members.get(party_id)
-    if member is None:
-        return date.min
-
+def _find_mistake_date(unit: WriteUnit, repricing: Repricing, choices: Mapping[int, SeasonChoice]) -> date:
+    """Return the day since which members have all had the rate, activities or discount that ``choices`` replace."""
+    formers = load_record_groups(unit.session, FormerChoice.party_id, choices.keys() & repricing.members.keys())
     days = [date.min]
-    for former in unit.session.scalars(select(FormerChoice).filter_by(party_id=party_id, year=repricing.terms.year)):
+    for former in chain(*formers.values()):
+        if former.year != repricing.terms.year:
+            continue
+        member = repricing.members[former.party_id]
+        choice = choices[former.party_id]
         has_other_rate = member.category_id not in (choice.category_id, former.choice.category_id)
         has_other_discount = member.discount not in (choice.discount, former.choice.discount)
         toggled_ids = member.activities.keys() ^ choice.activity_ids
@@ -77,13 +78,16 @@ def _list_days(unit: WriteUnit, repricing: Repricing, first_on: date) -> dict[in
     first_on = max(first_on, load_first_unlocked_date(unit.session))
     changed_ids = {party_id for party_id in repricing.members if _list_change_days(repricing, [party_id], first_on)}
 
+    states = repricing.list_states(repricing.members) if changed_ids else []
+    changeable_dates = load_first_changeable_dates(unit, [state.due for state in states])
+
     days = {}
-    for state in repricing.list_states(repricing.members) if changed_ids else ():
+    for state in states:
         family_ids = [member.party_id for member in (*state.enrollees, *repricing.list_relatives(state))]
         if state.tax or state.is_invoiced or changed_ids.isdisjoint(family_ids):
             continue
 
-        due_first_on = max(first_on, load_first_changeable_date(unit, state.due))
+        due_first_on = max(first_on, changeable_dates[state.due.id])
         if later_days := _list_change_days(repricing, family_ids, due_first_on):
             days[state.due.id] = [due_first_on, *later_days]
     return days

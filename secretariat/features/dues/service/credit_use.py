@@ -10,7 +10,7 @@ from secretariat.features.dues.queries.expected_dues import load_payment_season
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.allocations import allocate_credit
-from secretariat.features.dues.service.family_dues import ask_family_dues
+from secretariat.features.dues.service.family_dues import ask_family_dues, load_ids_with_owing_relatives
 from secretariat.features.dues.service.freed_money import complete_other_debts
 from secretariat.features.dues.service.payer_debts import load_payer_debts, lock_debts
 from secretariat.features.ledger.models import Payment, ReceivableAdjustment, Split
@@ -46,7 +46,9 @@ def offer_credits_to_relatives(unit: WriteUnit, party_ids: Collection[int]) -> N
     holder_ids = sorted(load_credits(session, family_ids))
     redo_allocations(unit, holder_ids)
 
-    for holder_id in holder_ids:
+    # Asking takes several statements, and after a class stops nearly everybody holds a credit.
+    asked_ids = load_ids_with_owing_relatives(session, holder_ids, load_today(unit))
+    for holder_id in sorted(asked_ids):
         credits = [credit for credit in load_credits(session, [holder_id]).get(holder_id, ()) if not credit.is_reserved]
         amount = sum((credit.amount for credit in credits), ZERO)
         _allocate_credits(unit, credits, ask_family_dues(unit, holder_id, amount, load_today(unit)))

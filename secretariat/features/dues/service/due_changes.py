@@ -40,8 +40,8 @@ from secretariat.features.dues.service.stored_shares import add_share_by_hand, i
 from secretariat.features.ledger.corrections import (
     announce_correction_date,
     is_in_same_financial_year,
-    load_amount_date,
-    load_first_changeable_date,
+    load_amount_dates,
+    load_first_changeable_dates,
 )
 from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import InvoiceItem, Reallocation, ReceivableAdjustment, Split, Transaction
@@ -193,17 +193,25 @@ def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]]
         unit.notices.append(_("{amount} paid in advance went to these dues.", amount=amount_text))
 
 
-def announce_change_date(unit: WriteUnit, due: Due, on: date | None) -> date:
+def load_change_dates(unit: WriteUnit, dues: Collection[Due], on: date | None) -> dict[int, date]:
+    """Load by due id the date nearest to ``on`` on which it can change, locks aside; without ``on``, a correction's."""
+    if on is None:
+        return load_amount_dates(unit, dues)
+    if on >= (today := load_today(unit)):
+        return {due.id: today for due in dues}
+    return {due_id: max(on, first_on) for due_id, first_on in load_first_changeable_dates(unit, dues).items()}
+
+
+def announce_change_date(unit: WriteUnit, due: Due, on: date | None, first_on: date | None = None) -> date:
     """Return the date nearest to ``on`` on which a due can change, with a notice if a locked period moves it.
 
-    Without ``on``, return the date of a correction.
+    Without ``on``, return the date of a correction. An action on many dues gives as ``first_on`` what
+    :func:`load_change_dates` has loaded for this one.
     """
     today = load_today(unit)
     if on is not None and on >= today:
         return today
-
-    first_on = load_amount_date(unit, due) if on is None else max(on, load_first_changeable_date(unit, due))
-    return min(announce_correction_date(unit, first_on), today)
+    return min(announce_correction_date(unit, first_on or load_change_dates(unit, [due], on)[due.id]), today)
 
 
 def can_change_in_place(unit: WriteUnit, state: DueState, on: date | None) -> bool:
@@ -214,12 +222,18 @@ def can_change_in_place(unit: WriteUnit, state: DueState, on: date | None) -> bo
 
 
 def change_price(
-    unit: WriteUnit, state: DueState, change: Decimal, on: date | None = None, typed_reason: str = ""
+    unit: WriteUnit,
+    state: DueState,
+    change: Decimal,
+    on: date | None = None,
+    typed_reason: str = "",
+    *,
+    first_on: date | None = None,
 ) -> None:
     """Raise or lower a due: in place if nothing has happened to it, else by a dated line.
 
     Without ``on``, it corrects a mistake. Its invoice gets a credit note, which prints ``typed_reason``, and any
-    excess paid becomes credit.
+    excess paid becomes credit. ``first_on`` is as in :func:`announce_change_date`.
 
     See docs/design/money.md#corrections.
     """
@@ -227,7 +241,7 @@ def change_price(
     # Nobody entered what was paid before the import, so a lower price lowers that amount and gives no credit.
     unsettled = min(sum_replaced(unit, state) + state.tax - state.total - change, state.settled)
     if unsettled > 0:
-        state.lines.append(add_settlement_line(unit, due, -unsettled, announce_change_date(unit, due, on)))
+        state.lines.append(add_settlement_line(unit, due, -unsettled, announce_change_date(unit, due, on, first_on)))
 
     change = max(change, state.tax - state.total)
     if not change:
@@ -237,7 +251,7 @@ def change_price(
         due.amount += change
         return
 
-    on = announce_change_date(unit, due, on)
+    on = announce_change_date(unit, due, on, first_on)
     reason = _("Enrolment changed")
     total = compute_new_total(state, change, load_currency(unit.session))
     if state.is_invoiced:

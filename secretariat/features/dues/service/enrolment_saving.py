@@ -319,8 +319,7 @@ def _refund(unit: WriteUnit, refundable: Mapping[int, Decimal], on: date, method
         return
 
     unit.require_permission(Permission.MONEY)
-    for payment_id, amount in excess.items():
-        refund_on_typed_date(unit, payment_id, amount, on, method)
+    refund_on_typed_date(unit, excess, on, method)
     refunds = name_refunds(unit, excess)
     listed = format_refunds(refunds, load_currency(unit.session).code)
     unit.notices.append(

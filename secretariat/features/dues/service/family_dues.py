@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues.commands import RecordPayment
@@ -42,7 +43,7 @@ from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.company_groups import load_company_groups
-from secretariat.features.members.queries.households import load_own_relative_ids
+from secretariat.features.members.queries.households import load_own_relative_ids, load_relative_ids
 
 
 def save_typed_payment(unit: WriteUnit, command: RecordPayment, corrected: Payment | None = None) -> list[int]:
@@ -151,6 +152,20 @@ def ask_family_dues(
             question, title=_("Does this money pay what is owed?"), text=text, alternative=_("Pay what is owed")
         )
     return debts if chooses_alternative(question) else []
+
+
+def load_ids_with_owing_relatives(session: Session, party_ids: Collection[int], on: date) -> set[int]:
+    """Load those of some parties for whom :func:`ask_family_dues` may find a debt, renewals aside."""
+    groups = load_company_groups(session)
+    relative_ids = load_relative_ids(session)
+    family_ids = {id_ for party_id in party_ids for id_ in relative_ids.get(party_id, ())}
+
+    season = load_payment_season(session, on)
+    owing_ids: set[int | None] = set()
+    for ids in chunk_ids(family_ids):
+        owing_ids.update(load_open_charges(session, ids, with_covered=True, season=season))
+        owing_ids.update(debt.party_id for debt in load_other_debts(session, LATEST, Receivable.party_id.in_(ids)))
+    return {id_ for id_ in party_ids if id_ in groups or not owing_ids.isdisjoint(relative_ids.get(id_, ()))}
 
 
 def offer_excess_to_family(unit: WriteUnit, party_id: int, payment_ids: Sequence[int], paid_on: date) -> None:

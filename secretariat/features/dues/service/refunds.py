@@ -28,7 +28,7 @@ class RefundActions(BaseService):
         """
         with self._store.write(N_("Credit refunded")) as unit:
             payment = unit.load(Payment, command.id, command.version)
-            refund = refund_on_typed_date(unit, payment.id, command.amount, command.refunded_on, command.method)
+            (refund,) = refund_on_typed_date(unit, {payment.id: command.amount}, command.refunded_on, command.method)
             unit.label(
                 N_("{amount} refunded to {name}"),
                 amount=format_money(command.amount, load_currency(unit.session)),

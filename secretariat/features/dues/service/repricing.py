@@ -45,6 +45,7 @@ from secretariat.features.dues.service.due_changes import (
     change_price_to_total,
     delete_enrolment,
     insert_dues,
+    load_change_dates,
     lock_due_creation,
     offset_price_change,
     set_amount_by_hand,
@@ -57,7 +58,7 @@ from secretariat.features.dues.service.stored_shares import replace_shares
 from secretariat.features.ledger.corrections import (
     ask_if_new_fact,
     is_in_same_financial_year,
-    load_amount_date,
+    load_amount_dates,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import FormerChoice, Party
@@ -142,6 +143,7 @@ class Repricing:
         self._typed_totals: dict[int, Decimal] = {}
         self._typed_reason = ""
         self._limited_changes: dict[int, Decimal] = {}  # by due id
+        self._change_dates: dict[int, date] = {}  # by due id
 
     def find_state(self, party_id: int) -> DueState | None:
         """Return the due of an enrollee, or None if she has none."""
@@ -395,6 +397,8 @@ class Repricing:
 
         if self._is_undated:
             self._is_mistake = self._ask_if_mistake([change for change, _groups in accepted])
+        kept_dues = [group.kept.due for _change, groups in accepted for group in groups if group.kept]
+        self._change_dates = load_change_dates(self._unit, kept_dues, self._changed_on)
         raised: dict[int, list[int]] = {}
         with self._unit.batch():
             for change, groups in accepted:
@@ -418,7 +422,7 @@ class Repricing:
         if not dues or is_in_same_financial_year(self._unit, min(due.called_on for due in dues), self._on):
             return False
 
-        first_on = min(load_amount_date(self._unit, due) for due in dues)
+        first_on = min(load_amount_dates(self._unit, dues).values())
         if is_in_same_financial_year(self._unit, first_on, self._on):
             return False
 
@@ -660,7 +664,10 @@ class Repricing:
             followed = self._limited_changes.get(due.id, change)
             if followed != change:
                 offset_price_change(self._unit, due, change - followed, self._changed_on)
-            change_price(self._unit, group.kept, followed, self._changed_on, self._find_typed_reason(price.holder))
+            reason = self._find_typed_reason(price.holder)
+            change_price(
+                self._unit, group.kept, followed, self._changed_on, reason, first_on=self._change_dates[due.id]
+            )
 
         due.category_id = price.holder.category_id
         due.full_amount = price.full_amount
