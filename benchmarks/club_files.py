@@ -10,6 +10,8 @@ from datetime import date, timedelta
 from pathlib import Path
 from random import Random
 
+from PIL import Image
+
 from secretariat.core.text_normalization import normalize
 from secretariat.demo.sample_names import COMMUNES, FIRST_NAMES, STREETS
 
@@ -123,6 +125,24 @@ def write_pupils(file: Path, people: Iterable[Person], paid_on: date | None) -> 
         rows.append([*person.identity, person.rate, CLASS_NAME, *payment])
     header = "NOM;Prénom;Né(e) le;Formule;Activités"
     _write_csv(file, f"{header};Payé;Mode de paiement;Date de paiement" if paid_on else header, rows)
+
+
+def write_new_details(file: Path, people: Iterable[Person]) -> None:
+    """Write a list in which everybody has moved, has another phone and e-mail address, and a licence."""
+    rows = []
+    for rank, person in enumerate(people):
+        street, postcode, city = person.address
+        email = person.email.replace(".org", ".net")
+        rows.append([*person.identity, f"1{street}", postcode, city, email, f"0611{rank:06}", f"L{rank}"])
+    _write_csv(file, "NOM;Prénom;Né(e) le;Adresse;CP;Ville;Mail;Portable;Licence", rows)
+
+
+def write_photos(folder: Path, people: Iterable[Person]) -> None:
+    """Write a small picture named after each person."""
+    folder.mkdir()
+    for rank, person in enumerate(people):
+        picture = Image.new("RGB", (300, 400), (rank % 16 * 16, rank // 16 % 16 * 16, rank // 256 % 16 * 16))
+        picture.save(folder / f"{person.first_name} {person.last_name}.jpg")
 
 
 def write_departures(file: Path, people: Iterable[Person], left_on: date) -> None:

@@ -204,6 +204,11 @@ def _sweep_spring(
     club_files.write_pupils(club.folder / "pupils.csv", members, paid_on=None)
     club.run("import a new class", "members", "import", "pupils.csv", "--year", _YEARS[-1], may_refuse=True)
 
+    club_files.write_new_details(club.folder / "details.csv", members)
+    club.run("import new details for all", "members", "import", "details.csv", "--no-dues", may_refuse=True)
+    club_files.write_photos(club.folder / "photos", members)
+    club.run("import photos", "members", "photos", "photos", may_refuse=True)
+
     club_files.write_departures(club.folder / "leavers.csv", [*former, *members[::2]], date(2027, 2, 28))
     club.run("import departures", "members", "import", "leavers.csv", "--no-dues", may_refuse=True)
     debtors = _find_all(_MEMBER_NUMBER, club.run("", "debts"))
@@ -230,6 +235,8 @@ def _sweep_school(school: MeasuredAssociation, random: Random) -> None:
     school.today = date(2027, 1, 5)
     school.run("stop the class", "dues", "stop", name, "--all", "--lower", "weeks")
     school.run("undo that stop", "undo")
+    options = ("--all", "--lower", "weeks", "--on", "01/12/2026", "--refund", "transfer")
+    school.run("stop it in the past, and refund", "dues", "stop", name, *options)
 
 
 def _sweep_cluster(cluster: MeasuredAssociation, _random: Random) -> None:

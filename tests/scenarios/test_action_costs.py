@@ -8,6 +8,7 @@ from itertools import product
 from pathlib import Path
 
 import pytest
+from PIL import Image
 
 from secretariat.application import Application
 from secretariat.core.progress import Progress
@@ -26,6 +27,7 @@ from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import EditMember
+from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.tasks.commands import SaveTask
 from tests.helpers.club import create_club
 from tests.helpers.dashboard import load_todos
@@ -96,6 +98,15 @@ def count_repeats(app: Application, action: Callable[[], object]) -> int:
 
 def import_lines(app: Application, header: str, cells: str, names: Sequence[str] = MANY) -> None:
     lines = (f"Nom;Prénom;{header}", *(f"{name};Anne;{cells}" for name in names))
+    import_members_list(app, "\n".join(lines).encode(), year=2026)
+
+
+def import_families(app: Application, header: str, build_cells: Callable[[int], str]) -> None:
+    """Import as many members as ``MANY``, in families of a parent and a child."""
+    lines = [f"Nom;Prénom;Né(e) le;Parent;{header}"]
+    for rank, name in enumerate(MANY[::2]):
+        lines.append(f"{name};Anne;01/02/1980;;{build_cells(2 * rank)}")
+        lines.append(f"{name};Léo;01/02/2016;Anne {name};{build_cells(2 * rank + 1)}")
     import_members_list(app, "\n".join(lines).encode(), year=2026)
 
 
@@ -171,6 +182,56 @@ def test_a_class_is_given_and_stopped_without_a_statement_for_each_pupil(app: Ap
         credits = load_credits(unit.session)
     assert {id_: [credit.amount for credit in credits[id_]] for id_ in credits} == {id_: [30] for id_ in party_ids[10:]}
     assert count_repeats(app, app.undo) < len(MANY) / 2
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("case", ["on a past date", "by mistake", "with refunds"])
+def test_a_class_of_families_who_paid_is_stopped_without_a_statement_for_each(app: Application, case: str) -> None:
+    app.dues.save_activities([PricedActivity(name="Danse", amount=Decimal(90))])
+    class_id = app.dues.activities()[0].activity_id
+    assert class_id is not None
+    cells = f"Normal;Danse;130;Virement;{app.today - timedelta(days=20):%d/%m/%Y}"
+    import_families(app, "Tarif;Activités;Payé;Mode de paiement;Date de paiement", lambda _rank: cells)
+    party_ids = app.dues.list_takers(class_id, 2026)
+
+    stop = SaveEnrolment(
+        party_ids=party_ids,
+        year=2026,
+        edit=EnrolmentEdit(removed_ids=frozenset({class_id})),
+        is_mistake=case == "by mistake",
+        changed_on=app.today - timedelta(days=10) if case == "on a past date" else None,
+        lowerings={} if case == "by mistake" else {class_id: Decimal(90)},
+        refund_method=PaymentMethod.TRANSFER if case == "with refunds" else None,
+    )
+    assert count_repeats(app, partial(app.dues.save_enrolment, stop)) < len(MANY) / 2
+    assert app.dues.season_list().totals.credit == (0 if case == "with refunds" else 90 * len(MANY))
+
+
+@pytest.mark.release
+def test_a_list_edits_every_record_without_a_statement_for_each(app: Application) -> None:
+    import_families(app, "Tarif;Mail", lambda rank: f"Normal;ancien{rank}@example.org")
+    header = "Tarif;Mail;Portable;Licence;Droit à l'image;Domaines"
+    edit = partial(
+        import_families, app, header, lambda rank: f"Réduit;neuf{rank}@example.org;0611{rank:06};L{rank};non;Chant"
+    )
+
+    assert count_repeats(app, edit) < len(MANY) / 2
+    assert {row.email[:4] for row in app.overview.rows()} == {"neuf"}
+    assert count_repeats(app, app.undo) < len(MANY) / 2
+    assert {row.email[:6] for row in app.overview.rows()} == {"ancien"}
+
+
+@pytest.mark.release
+def test_a_folder_of_photos_is_imported_without_a_statement_for_each(app: Application, tmp_path: Path) -> None:
+    party_ids = enrol_members(app, MANY)
+    stored = []
+    for blue in (0, 255):  # the second folder replaces every photo
+        for rank, name in enumerate(MANY):
+            Image.new("RGB", (30, 40), (4 * rank, 0, blue)).save(tmp_path / f"Anne {name}.png")
+        assert count_repeats(app, partial(app.photos.import_folder, tmp_path)) < len(MANY) / 2
+        stored.append(app.store.query(load_photos, party_ids))
+
+    assert all(stored[0][party_id] != stored[1][party_id] for party_id in party_ids)
 
 
 def test_members_are_erased_without_a_statement_for_each(app: Application) -> None:
