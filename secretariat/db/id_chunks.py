@@ -20,6 +20,6 @@ def chunk_ids(ids: Collection[Any]) -> Iterator[list[Any]]:
     return (ordered[start : start + MAX_IDS_IN_QUERY] for start in range(0, len(ordered), MAX_IDS_IN_QUERY))
 
 
-def iter_id_filters(column: Any, ids: Collection[int]) -> Iterator[ColumnElement[bool]]:
-    """Yield an ``IN`` condition on a column for each chunk of the ids."""
+def iter_id_filters(column: Any, ids: Collection[Any]) -> Iterator[ColumnElement[bool]]:
+    """Yield an ``IN`` condition on a column for each chunk of the ids, or other keys."""
     return (column.in_(chunk) for chunk in chunk_ids(ids))

@@ -6,7 +6,7 @@ The correction of a mistake takes the date of the fact that it corrects. A new f
 from collections.abc import Collection
 from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import Row, func, select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
@@ -105,7 +105,7 @@ def load_first_changeable_date(unit: WriteUnit, receivable: Receivable) -> date:
 def load_first_changeable_dates(unit: WriteUnit, receivables: Collection[Receivable]) -> dict[int, date]:
     """Load by id the :func:`load_first_changeable_date` of several debts."""
     query = select(InvoiceItem.receivable_id, Invoice.cancels_id, Invoice.issued_on).join_from(InvoiceItem, Invoice)
-    last_invoices = {}
+    last_invoices: dict[int, Row[int, int | None, date]] = {}
     for condition in iter_id_filters(InvoiceItem.receivable_id, [receivable.id for receivable in receivables]):
         last_invoices |= {
             row.receivable_id: row for row in unit.session.execute(query.where(condition).order_by(Invoice.id))
