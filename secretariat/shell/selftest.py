@@ -355,12 +355,14 @@ def _check_demo(state: SelfTestState) -> str:
 
 
 def _check_import_and_undo(state: SelfTestState) -> str:
+    from secretariat.features.member_import.rows import ImportAnswers
+
     source = state["folder"] / "liste.csv"
     source.write_bytes(
         "Raison sociale;CP;Commune;Courriel\r\nÉpicerie d’essai;79000;Niort;e@essai.example\r\n".encode("cp1252")
     )
     app = state["app"]
-    report = app.imports.import_file(source, {}, False, None)
+    report = app.imports.import_file(source, answers=ImportAnswers(default_rate=app.members.categories()[0].name))
     assert report.new == 1, report
     app.undo()
     assert build_integrity_report(app)["members"] == _DEMO_MEMBER_COUNT

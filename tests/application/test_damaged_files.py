@@ -56,7 +56,7 @@ from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_all_text, extract_document_pages
 from secretariat.pdf.enclosures import insert_enclosures
 from secretariat.pdf.page_rasterizer import render_pdf_page
-from tests.helpers import bounce_samples
+from tests.helpers import bounce_samples, member_imports
 from tests.helpers.club import create_club
 from tests.helpers.discovery import (
     find_importers,
@@ -233,12 +233,12 @@ def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Pat
     def read(data: bytes) -> None:
         file.write_bytes(data)
         if next(call_numbers) % 10:  # writing takes much longer than reading
-            app.imports.import_file(file, dry_run=True)
+            member_imports.import_file(app, file, dry_run=True)
             return
 
         before = count_members()
         try:
-            if new := app.imports.import_file(file).to_create:
+            if new := member_imports.import_file(app, file).to_create:
                 assert count_members() == before + new
                 app.undo()
         finally:

@@ -8,6 +8,7 @@ from secretariat.application.facade import Application
 from secretariat.features.dues.queries.open_charges import load_called_dues
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer, RateQuestion
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 
 NAMES = ("Roy;Anne", "Blin;Luc", "Sol;Eve", "Sol;Tom", "Faure;Léa")
@@ -47,13 +48,13 @@ def import_as_proposed(
             for item in questions
         }
 
-    preview = app.imports.import_file(path, columns, dry_run=True, sheet=sheet)
+    preview = member_imports.import_file(app, path, columns, dry_run=True, sheet=sheet)
     answers = ImportAnswers(
         rates=accept(preview.rate_questions),
         activities=accept(preview.activity_questions),
         accepts_all=accepts_households,
     )
-    return app.imports.import_file(path, columns, answers=answers, sheet=sheet)
+    return member_imports.import_file(app, path, columns, answers=answers, sheet=sheet)
 
 
 def load_dues(app: Application) -> list[tuple[Decimal, Decimal]]:

@@ -38,6 +38,7 @@ from secretariat.features.mail.sender import MailSender
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.text.notice_periods import format_notice_warning
 from secretariat.formats.text_extraction import extract_all_text
+from tests.helpers import member_imports
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, mail_server
 from tests.helpers.services.accounting_sample import set_clock_date, statement
 from tests.helpers.services.dues_sample import build_dues_call, save_scale
@@ -181,7 +182,7 @@ def create_cluster(app: Application, folder: Path) -> int:
 
     file = folder / "companies.csv"
     file.write_text(COMPANIES, "utf-8")
-    app.imports.import_file(file)
+    member_imports.import_file(app, file)
 
     category = app.members.categories()[0]
     lines = (

@@ -16,6 +16,7 @@ from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.takeover_guard.service import RelatedMembersService
+from tests.helpers import member_imports
 from tests.helpers.services.committee_sample import CommitteeSample
 from tests.helpers.services.import_files import counts, create_association, csv_file
 from tests.helpers.services.meetings_sample import build_assembly
@@ -39,7 +40,7 @@ GROUPS = {"Cagou": "Groupe Niaouli", "Kaori": "Groupe Niaouli", "Lagon": "Groupe
 
 @pytest.fixture
 def member_ids(app: Application, tmp_path: Path) -> dict[str, int]:
-    create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", COMPANIES))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", COMPANIES))
     return read_member_ids(app)
 
 
@@ -84,7 +85,7 @@ def test_an_import_announces_its_new_groups_and_can_be_undone(app: Application, 
     file = csv_file(tmp_path / "liste.csv", COMPANIES)
     notes: list[str] = []
 
-    assert_undoable(app, lambda: notes.extend(app.imports.import_file(file).notes))
+    assert_undoable(app, lambda: notes.extend(member_imports.import_file(app, file).notes))
 
     assert sum("Groupe Niaouli" in note for note in notes) == 1
 
@@ -95,7 +96,7 @@ def test_reimporting_the_list_or_its_export_changes_no_group(
     app.overview.export_members(tmp_path / "export.csv")
 
     for name in ("liste.csv", "export.csv"):
-        assert counts(app.imports.import_file(tmp_path / name)) == {"unchanged": 6}
+        assert counts(member_imports.import_file(app, tmp_path / name)) == {"unchanged": 6}
     assert read_groups(app) == GROUPS
 
 
@@ -104,7 +105,7 @@ def test_group_corrected_by_hand_survives_a_reimport_of_the_old_list(
 ) -> None:
     edit_member(app, member_ids["Kaori"], parent_name="Bureau Veritas")
 
-    app.imports.import_file(csv_file(tmp_path / "encore.csv", COMPANIES[:-1]))
+    member_imports.import_file(app, csv_file(tmp_path / "encore.csv", COMPANIES[:-1]))
 
     assert read_groups(app) == GROUPS | {"Kaori": "Bureau Veritas"}
 
@@ -115,14 +116,14 @@ def test_an_imported_holding_heads_its_subsidiaries(
 ) -> None:
     file = csv_file(tmp_path / "suite.csv", (HEADERS, ("Notou", "Niaouli"), ("Groupe Niaouli SA", "Groupe Niaouli")))
 
-    assert_undoable(app, lambda: app.imports.import_file(file))
+    assert_undoable(app, lambda: member_imports.import_file(app, file))
 
     member_ids = read_member_ids(app)
     assert {app.members.member(member_ids[name]).parent_id for name in ("Notou", "Kaori")} == {
         member_ids["Groupe Niaouli SA"]
     }
     assert "Groupe Niaouli SA" not in read_groups(app)
-    assert counts(app.imports.import_file(file)) == {"unchanged": 2}
+    assert counts(member_imports.import_file(app, file)) == {"unchanged": 2}
 
 
 def test_a_group_is_unchanged_after_its_holding_is_added_then_deleted(
@@ -190,7 +191,7 @@ def test_representatives_with_one_name_are_no_link(app: Application, tmp_path: P
         ("Cagou", "Bruno", "Belin", "bruno.belin@cagou.example"),
         ("Troca", "Bruno", "Belin", "bb@troca.example"),
     )
-    create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
 
     alerts = app.service(RelatedMembersService).alerts(app.meetings.save_meeting(build_assembly()), None)
 

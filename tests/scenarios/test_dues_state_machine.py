@@ -37,6 +37,7 @@ from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.accounting_sample import add_invoicing_details
@@ -311,7 +312,7 @@ class SeasonMachine(RuleBasedStateMachine):
             if year is not None:
                 for name in self.model.records:
                     self.model.enrol(name, year)
-            self.app.imports.import_file(file, answers=ImportAnswers(year=year))
+            member_imports.import_file(self.app, file, answers=ImportAnswers(year=year))
 
     @rule(name=NAMES, has_paid=st.booleans())
     def merge_duplicate(self, name: str, has_paid: bool) -> None:

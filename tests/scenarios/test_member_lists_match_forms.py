@@ -15,6 +15,7 @@ from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.list_kinds import ListKind
+from tests.helpers import member_imports
 from tests.helpers.families import add_person
 from tests.helpers.services.online_club import Club
 from tests.helpers.setup_cache import skip_file_checks
@@ -148,13 +149,13 @@ def write_list(random, path, rows):
 def import_truthfully(app, path, kind, roles):
     """Import a list, answering only what is asked."""
     options = {"mapping_overrides": {}}
-    while has_questions(preview := app.imports.import_file(path, dry_run=True, **options)):
+    while has_questions(preview := member_imports.import_file(app, path, dry_run=True, **options)):
         asked = {column.header: roles[column.header] for column in preview.figure_columns if column.is_open}
         assert asked.keys() - options["mapping_overrides"].keys() or "kind" not in options, "a question came back"
         options["mapping_overrides"] |= asked
         if preview.is_kind_open:
             options["kind"] = kind
-    app.imports.import_file(path, **options)
+    member_imports.import_file(app, path, **options)
 
 
 def has_questions(report):
@@ -184,5 +185,5 @@ def test_lists_answered_truthfully_give_the_accounts_of_the_forms(app, typing_cl
     assert read_accounts(club) == read_accounts(typing_club)
 
     for path in paths:
-        assert not has_questions(app.imports.import_file(path))
+        assert not has_questions(member_imports.import_file(app, path))
     assert read_accounts(club) == read_accounts(typing_club)

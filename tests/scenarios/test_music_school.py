@@ -37,6 +37,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules.members import Channel
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.departures import record_departure
 from tests.helpers.mail_server import USER
@@ -133,7 +134,7 @@ class School:
     def import_list(self, text: str) -> None:
         file = self.folder / "list.csv"
         file.write_text(text, "utf-8")
-        self.app.imports.import_file(file, records_dues=True, answers=ImportAnswers(accepts_all=True))
+        member_imports.import_file(self.app, file, records_dues=True, answers=ImportAnswers(accepts_all=True))
 
     def pay(self, first_name: str, amount: int, **values: Any) -> int:
         payment = RecordPayment(

@@ -43,6 +43,7 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.press.service import PressService
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.enrolments import save_discount
 from tests.helpers.families import add_person
@@ -80,7 +81,7 @@ def test_member_actions_that_also_write_dues(app: Application, tmp_path: Path) -
     app.dues.add_rate(Rate(name="Soutien", amount=Decimal(80)), scale_id)
 
     rows = [("Nom", "Prénom", "Tarif", "Payé 2026-2027"), ("Morel", "Eva", "Normal", "40")]
-    app.imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    member_imports.import_file(app, csv_file(tmp_path / "liste.csv", rows))
 
     app.dues.withdraw_payment(app.dues.payments_for(anne)[0].id)
     app.meetings.convene(add_assembly(app))

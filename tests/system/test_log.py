@@ -24,6 +24,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.sharing.sharing_links import start_sharing
 from secretariat.db.store import Store
 from secretariat.features.mail.sender import MailSender
+from tests.helpers import member_imports
 from tests.helpers.cli.runner import Run
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, SmtpBehaviour, mail_server
 from tests.helpers.services.mail_sample import account, add_recipient, build_email, queue_messages
@@ -79,7 +80,7 @@ def test_the_log_lists_each_operation_without_personal_data(tmp_path: Path, monk
     file = create_club(folder.parent / "Bagad.secretariat", settings)
     start_sharing(file, folder)
     with closing(bootstrap.open_association(file, settings)) as app:
-        app.imports.import_file(member_list)
+        member_imports.import_file(app, member_list)
         app.backup_now()
         send_refused_email(app, monkeypatch)
 

@@ -11,6 +11,7 @@ from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.bank.service import BankService
+from tests.helpers import member_imports
 from tests.helpers.real_files import REAL_FILES, needs_real_files
 
 pytestmark = [
@@ -30,9 +31,9 @@ def test_real_member_list_creates_its_members_only_once(name: str, tmp_path: Pat
     app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     try:
-        assert app.imports.import_file(path).to_create == MEMBER_COUNTS[name]
+        assert member_imports.import_file(app, path).to_create == MEMBER_COUNTS[name]
         assert len(app.overview.rows()) == MEMBER_COUNTS[name]
-        again = app.imports.import_file(path)
+        again = member_imports.import_file(app, path)
         assert (again.to_create, again.to_change) == (0, 0)
     finally:
         app.close()

@@ -219,8 +219,6 @@ class ImportAnswers:
     owing: frozenset[int] | None = None
     """For a list without payments, the keys of the lines that still owe; None if all do."""
     payments: PaymentAnswers = field(default_factory=PaymentAnswers)
-    is_from_user: bool = False
-    """Whether somebody can be asked. If not, as for the demonstration, the first rate and no instalments are taken."""
 
     def accepts(self, key: str, *, by_default: bool = False) -> bool:
         return self.proposals.get(key, self.accepts_all or by_default)

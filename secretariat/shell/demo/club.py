@@ -52,6 +52,7 @@ from secretariat.features.meetings.demo.statutes import iter_customary_statutes
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.commands import RecordElection, StatedCandidate
 from secretariat.features.member_import.commands import ImportMembers
+from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import (
     AddConsent,
     BulkChange,
@@ -67,6 +68,7 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraKind, PaperAudience, PaperValidity
 from secretariat.features.members.rules.members import PartyKind, Purpose, State
 from secretariat.features.tasks.commands import SaveTask
+from secretariat.importing.payment_questions import PaymentAnswers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -571,7 +573,8 @@ class _ClubBuilder:
             lines.append(f"{order};{name};{name};{member.email};Carte bancaire;{_ADULT};{price},00")
 
         source = replace(self.app.imports.read_source("\n".join(lines).encode()), file_name="HelloAsso.csv")
-        self.app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+        answers = ImportAnswers(payments=PaymentAnswers(has_instalments=False))
+        self.app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
 
     def _build_payments(self, season: MembershipPeriod, unpaid_share: float) -> list[RecordPayment]:
         officer_ids = self._list_officer_ids()

@@ -19,6 +19,7 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
+from tests.helpers import member_imports
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import GYM
@@ -99,7 +100,7 @@ def save_members_list(files: dict[str, bytes], folder: Path) -> Path:
 def import_export(app: Application, target: Application, folder: Path, year: int | None = None) -> ImportReport:
     """Import the members of ``app`` into ``target``, for the season that starts in ``year``."""
     members = save_members_list(export(app, folder), folder)
-    return target.imports.import_file(members, answers=ImportAnswers(year=year))
+    return member_imports.import_file(target, members, answers=ImportAnswers(year=year))
 
 
 def copy_scale(app: Application, file: Path) -> None:
@@ -123,7 +124,7 @@ def add_dues(app: Application, folder: Path) -> None:
         "Aubert;Alice;Normal;;40;\nBlanc;Bruno;Normal;;40;15\nCosta;Zoé;Couple;Costa;50;20\nCosta;Luc;Couple;Costa;;\n",
         encoding="utf-8",
     )
-    app.imports.import_file(file)
+    member_imports.import_file(app, file)
 
     due_ids = [row.due.id for row in app.dues.season_list().rows if row.due and not row.shared_with]
     app.dues.set_settled_before_import(due_ids, is_settled=True)
@@ -185,7 +186,7 @@ def test_list_of_members_changes_nothing_in_its_own_association(
     exported: ExportedDemonstration = request.getfixturevalue(fixture_name)
     members = save_members_list(exported.files, tmp_path)
 
-    report = exported.app.imports.import_file(members, dry_run=True, records_dues=True)
+    report = member_imports.import_file(exported.app, members, dry_run=True, records_dues=True)
 
     assert report.to_create == 0
     assert report.to_change == 0
@@ -221,7 +222,7 @@ def test_settled_dues_import_back_without_debt_or_income(
     assert report.open_columns == ()
     assert report.new_fields == ()
     assert load_amounts(new_club) == load_amounts(app)
-    assert new_club.imports.import_file(tmp_path / "members.xlsx").to_change == 0
+    assert member_imports.import_file(new_club, tmp_path / "members.xlsx").to_change == 0
 
 
 def test_list_of_members_imports_back_at_the_proposed_prices(tmp_path: Path) -> None:

@@ -23,6 +23,7 @@ from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
+from tests.helpers import member_imports
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
@@ -141,12 +142,12 @@ def test_secretary_imports_members_without_payments_which_a_second_import_adds(
     rows = [("Nom", "Prénom", "Tarif", "Payé 2026-2027"), ("Morel", "Eva", "Normal", "40")]
     file = csv_file(tmp_path / "liste.csv", rows)
     marie.store.role = Role.SECRETARIAT
-    assert "Marie" in marie.imports.import_file(file, dry_run=True).notes[0]
-    assert marie.imports.import_file(file).to_create == 1
+    assert "Marie" in member_imports.import_file(marie, file, dry_run=True).notes[0]
+    assert member_imports.import_file(marie, file).to_create == 1
     assert count_transactions(marie) == 0
 
     marie.store.role = Role.MONEY
-    assert marie.imports.import_file(file).to_create == 0
+    assert member_imports.import_file(marie, file).to_create == 0
     assert count_transactions(marie) == 1
 
 

@@ -24,6 +24,7 @@ from secretariat.features.bank.text.checks import format_statement_issue
 from secretariat.features.bank.text.imports import format_bank_import_result
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.formats.table_types import UnreadableFileError
+from tests.helpers import member_imports
 from tests.helpers.formats.statement_samples import CFONB, CFONB_FRANCS, LISTS, OFX, camt
 from tests.helpers.services.accounting_sample import match_bank_line
 from tests.helpers.services.bank import APRIL, HEADERS, KNOWN, take
@@ -335,7 +336,7 @@ def test_the_member_import_refuses_a_statement_and_points_to_the_bank_import(
     file = tmp_path / "mars.csv"
     file.write_text(text, encoding="utf-8")
     with pytest.raises(UserError, match=r"relevé bancaire.*secretariat bank import"):
-        bank.imports.import_file(file)
+        member_imports.import_file(bank, file)
 
 
 def test_payments_of_two_helloasso_forms_with_the_same_price_are_not_duplicates(bank: Application) -> None:

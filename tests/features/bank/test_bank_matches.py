@@ -24,6 +24,7 @@ from secretariat.features.ledger.bank_matches import PaymentReversedError
 from secretariat.features.ledger.models import DepositSlip
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.members.models import Party
+from tests.helpers import member_imports
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, classed, import_bank_lines
 from tests.helpers.services.dues_sample import COMPANIES, build_dues_call, prepare, prepare_with_dues, save_scale
 from tests.helpers.tables import assert_undoable, dump_tables
@@ -303,7 +304,7 @@ def test_a_helloasso_order_becomes_a_member_a_due_and_a_payment_and_its_payout_i
     assert app.service(BankService).detail().accounts[0].online_totals.paid_out == 0
 
     # Once the buyer is imported as a member, the order and its payout are certain.
-    app.imports.import_file(orders)
+    member_imports.import_file(app, orders)
     rows = import_bank_lines(app, "25/05/2027;VIR SEPA RECU HELLOASSO;;60,00")
     assert [row.is_certain for row in rows] == [True, True]
 

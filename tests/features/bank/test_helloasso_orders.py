@@ -12,6 +12,7 @@ from secretariat.features.bank.rules.proposals import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.member_import.commands import ImportMembers
+from tests.helpers import member_imports
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.headcounts import correct_headcount
@@ -40,9 +41,9 @@ def orders(app: Application, tmp_path: Path) -> Path:
 def import_unknown_payers(app: Application, orders: Path) -> None:
     payers = tuple(row.line.email for row in app.service(BankService).detail().accounts[0].unknown_payer_lines)
     source = app.imports.read_source(orders, payers=payers)
-    report = app.imports.preview(source)
+    report = member_imports.preview(app, source)
     assert [(line.line, line.name) for line in report.lines] == [(4, "Sureau SAS"), (5, "Hugo Odin")]
-    app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+    member_imports.run(app, ImportMembers(source=source, mapping=source.mapping))
 
 
 def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: Application, orders: Path) -> None:
@@ -146,8 +147,8 @@ def test_a_firm_without_a_headcount_keeps_its_payment_as_credit_and_is_warned_on
         "3;17/05/2027;Validé;Sureau SAS;Carte bancaire;300,00\n"
     )
     source = app.imports.read_source(members.encode())
-    (line,) = app.imports.preview(source).lines
+    (line,) = member_imports.preview(app, source).lines
 
-    app.imports.run(ImportMembers(source=source, mapping=replace(source.mapping, records_dues=True)))
+    member_imports.run(app, ImportMembers(source=source, mapping=replace(source.mapping, records_dues=True)))
     assert [payment.credit for payment in app.dues.payments()] == [300]
     assert line.warnings == ("Le nombre de salariés manque. Saisissez-le sur la fiche de l’adhérent.",)

@@ -14,6 +14,7 @@ from secretariat.features.charters.service import ChartersService
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportReport
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from tests.helpers import member_imports
 from tests.helpers.services.charters import FIRST, SECOND, change_signature, sign, write
 from tests.helpers.services.newsletter_sample import MAN, PAPER, WOMAN, add_newsletter_readers
 
@@ -34,7 +35,7 @@ def file(tmp_path: Path) -> Path:
 
 def import_lines(app: Application, file: Path, *lines: str) -> ImportReport:
     file.write_text("\n".join(lines), encoding="utf-8")
-    return app.imports.import_file(file)
+    return member_imports.import_file(app, file)
 
 
 def load_dates(app: Application) -> dict[str, dict[str, date | None]]:
@@ -147,7 +148,7 @@ def test_a_column_that_the_user_kept_as_a_custom_field_stays_one(app: Applicatio
     write(app)
     file.write_text(f"{HEADERS}\n{WOMAN};oui", encoding="utf-8")
     source = app.imports.read_source(file)
-    app.imports.run(ImportMembers(source=source, mapping=source.mapping.with_column(1, KEPT_AS_EXTRA)))
+    member_imports.run(app, ImportMembers(source=source, mapping=source.mapping.with_column(1, KEPT_AS_EXTRA)))
 
     import_lines(app, file, HEADERS, f"{MAN};oui")
 
@@ -162,6 +163,6 @@ def test_a_column_is_a_custom_field_while_charters_are_off_and_gives_signatures_
 
     app.association.set_feature_enabled("charters", True)
     write(app)
-    app.imports.import_file(file)
+    member_imports.import_file(app, file)
 
     assert load_dates(app) == {"Charte": {WOMAN: FIRST}}

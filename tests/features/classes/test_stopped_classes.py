@@ -17,6 +17,7 @@ from secretariat.features.dues.queries.enrolment_sheets import load_sheet_offer
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, RateAnswer
 from secretariat.pdf.styles import MARGIN, MM
+from tests.helpers import member_imports
 from tests.helpers.classes import MONDAY, WEDNESDAY, get_class, save_jazz
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.document_text import extract_lines
@@ -81,7 +82,7 @@ def test_an_import_that_prices_a_season_offers_a_stopped_class_only_if_it_has_a_
         rates={"Réduit": RateAnswer(name="Réduit", amount=Decimal(10))},
         activities={"Salsa": RateAnswer(name="Salsa", amount=Decimal(90))},
     )
-    club.app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
+    member_imports.run(club.app, ImportMembers(source=source, mapping=source.mapping, answers=answers))
 
     is_taken = "Jazz" in line
     draft = club.app.dues.season_draft(2027)

@@ -14,6 +14,7 @@ from secretariat.core.questions import answering
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment, StartSeason
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.due_amounts import quote_renewal
 from tests.helpers.families import add_person
@@ -165,7 +166,7 @@ def test_importing_a_past_list_asks_for_its_season_and_keeps_the_choices_for_the
     dora = add_person(app, "Dora Roux", joined_on=OCTOBER)
     price_past_season(app)
     source = app.imports.read_source(MEMBERS_LIST)
-    assert list(app.imports.preview(source).season.choices) == [2026, 2027]
+    assert list(member_imports.preview(app, source).season.choices) == [2026, 2027]
 
     import_members_list(app, MEMBERS_LIST, year=2026)
 
@@ -271,7 +272,7 @@ def create_file_with_a_past_season(app: Application) -> None:
 def test_a_list_paid_last_season_asks_for_its_season_and_enrols_for_that_one_alone(app: Application) -> None:
     create_file_with_a_past_season(app)
 
-    assert list(app.imports.preview(app.imports.read_source(MEMBERS_LIST)).season.choices) == [2026, 2027]
+    assert list(member_imports.preview(app, app.imports.read_source(MEMBERS_LIST)).season.choices) == [2026, 2027]
 
     import_members_list(app, MEMBERS_LIST, year=2026)
     assert read_season(app, 2026)["Dora Roux"] == ("Enfant + Jazz", 280, 280)
@@ -281,11 +282,11 @@ def test_a_list_paid_last_season_asks_for_its_season_and_enrols_for_that_one_alo
 def test_a_list_paid_in_a_season_that_the_file_lacks_asks_for_its_season(app: Application) -> None:
     create_file(app)
 
-    assert list(app.imports.preview(app.imports.read_source(MEMBERS_LIST)).season.choices) == [2026, 2027]
+    assert list(member_imports.preview(app, app.imports.read_source(MEMBERS_LIST)).season.choices) == [2026, 2027]
 
 
 def test_a_current_list_with_one_old_payment_asks_for_no_season(app: Application) -> None:
     create_file_with_a_past_season(app)
     content = MEMBERS_LIST + b"Noel;Bea;Adulte;;120;14/09/2027\nOzan;Cyril;Adulte;;120;15/09/2027\n"
 
-    assert app.imports.preview(app.imports.read_source(content)).season.choices == {}
+    assert member_imports.preview(app, app.imports.read_source(content)).season.choices == {}

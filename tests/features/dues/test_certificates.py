@@ -14,6 +14,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentRevers
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import State
+from tests.helpers import member_imports
 from tests.helpers.account_statements import lower_due
 from tests.helpers.due_shares import LicenceClub
 from tests.helpers.dues_status import reason_text
@@ -96,7 +97,7 @@ def test_a_certificate_dates_an_imported_payment_only_if_the_list_did(app: Appli
         "Ozan;Cyril;Base;20;chèque;06/09/2026",
     ]
     path.write_text("\n".join(lines), encoding="utf-8")
-    app.imports.import_file(path, records_dues=True)
+    member_imports.import_file(app, path, records_dues=True)
     bea, cyril = app.dues.season_list().rows
 
     assert "a été réglée par chèque." in read_certificate(app, bea.id)

@@ -21,6 +21,7 @@ from secretariat.features.dues.service.due_changes import set_amount_by_hand
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.members.rules.discounts import Discount
+from tests.helpers import member_imports
 from tests.helpers.due_shares import LicenceClub, read_lines
 
 RATE = "Adhésion (Base)"
@@ -127,7 +128,7 @@ def test_an_imported_amount_that_no_discount_gives_is_an_adjustment(
     LicenceClub(app)
     path = tmp_path / "liste.csv"
     path.write_text(f"Nom;Prénom;Tarif;Activités;Montant dû\nNoel;Bea;Base;Licence;{amount}\n", encoding="utf-8")
-    app.imports.import_file(path)
+    member_imports.import_file(app, path)
 
     assert read_lines(app, app.dues.season_list().rows[0].id) == [
         (RATE, rate),

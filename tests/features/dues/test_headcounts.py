@@ -32,6 +32,7 @@ from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.models import Party
+from tests.helpers import member_imports
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors, read_letter_texts, record_sent_letter
 from tests.helpers.services.dues_sample import (
     COMPANIES,
@@ -168,7 +169,7 @@ def test_an_imported_headcount_without_a_date_counts_for_a_recent_call(
     path.write_text(f"Raison sociale;Effectif\n{app.members.member(members['Caillou']).name};14", encoding="utf-8")
 
     with answering(accept_amount):
-        app.imports.import_file(path)
+        member_imports.import_file(app, path)
     assert list_headcounts(app, members["Caillou"])[0][1] == 14
     assert list_amounts(app, members["Caillou"]) == [amount]
 
@@ -187,8 +188,11 @@ def test_a_list_that_gives_a_new_headcount_with_its_price_raises_the_due_once(
         return accept_amount(question)
 
     with answering(accept_single_rise):
-        app.imports.import_file(
-            path, answers=ImportAnswers(year=2027, changes_protected_dues=changes_protected_dues), records_dues=True
+        member_imports.import_file(
+            app,
+            path,
+            answers=ImportAnswers(year=2027, changes_protected_dues=changes_protected_dues),
+            records_dues=True,
         )
     (due,) = app.dues.member_dues(members["Caillou"])
     assert (due.called, due.balance, due.headcount) == (600, 0, 14)
@@ -210,7 +214,7 @@ def test_an_import_does_not_advise_brackets_that_exist(
 ) -> None:
     path = tmp_path / "liste.csv"
     path.write_text("Raison sociale;Effectif\nAlto Bois;14", encoding="utf-8")
-    assert "tranches" not in " ".join(app.imports.import_file(path).notes)
+    assert "tranches" not in " ".join(member_imports.import_file(app, path).notes)
 
 
 def test_a_reminder_calls_overdue_the_amount_that_leaves_out_a_rise(app: Application) -> None:

@@ -9,6 +9,7 @@ from secretariat.application.facade import Application
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer, RateQuestion
 from secretariat.features.members.queries.dues_options import load_discounts
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import GYM, write_workbook
 
@@ -35,12 +36,12 @@ def import_sheet(app: Application, path: Path, roles: dict[str, str] | None = No
         amount = Decimal(180) if question.proposed_amount is None else question.proposed_amount
         return RateAnswer(name=question.name, amount=amount, is_per_household=question.is_per_household)
 
-    preview = app.imports.import_file(path, roles, dry_run=True)
+    preview = member_imports.import_file(app, path, roles, dry_run=True)
     answers = ImportAnswers(
         rates={question.name: answer(question) for question in preview.rate_questions},
         activities={question.name: answer(question) for question in preview.activity_questions},
     )
-    return app.imports.import_file(path, roles, answers=answers)
+    return member_imports.import_file(app, path, roles, answers=answers)
 
 
 def count_discounts(app: Application) -> int:
@@ -67,7 +68,7 @@ def test_the_total_column_is_found_by_its_sum_whatever_the_headers(app: Applicat
 
 
 def test_plus_sign_stays_in_a_name_whose_parts_never_come_alone(app: Application) -> None:
-    report = app.imports.import_file(MUSIC, {"Formule": "activities"}, dry_run=True)
+    report = member_imports.import_file(app, MUSIC, {"Formule": "activities"}, dry_run=True)
     prices = {question.name: question.proposed_amount for question in report.activity_questions}
     assert prices == {"FM + instr. 30 min": None, "FM + instr. 45 min": None, "Collectif seul": None, "Chorale": 63}
 
@@ -77,19 +78,19 @@ def test_plus_sign_stays_in_a_name_whose_parts_never_come_alone(app: Application
 )
 def test_unexplained_amounts_are_asked_about(app: Application, tmp_path: Path, title: str, footer: str) -> None:
     path = write_sheet(tmp_path, f"{title}|Payé", "100|100 150| 200| 250| 400|", footer)
-    report = app.imports.import_file(path, dry_run=True)
+    report = member_imports.import_file(app, path, dry_run=True)
     assert [(question.position, question.is_open) for question in report.open_columns] == [(2, True)]
 
 
 def test_unknown_price_is_an_activity_if_it_was_paid_with_the_dues(app: Application, tmp_path: Path) -> None:
     for paid, meaning in ((95, "one_activity"), (60, "")):
         path = write_sheet(tmp_path, "Cotisation|Stage|Payé", f"60|35|{paid} 60|| 40|35|")
-        columns = app.imports.import_file(path, dry_run=True).figure_columns
+        columns = member_imports.import_file(app, path, dry_run=True).figure_columns
         assert (columns[1].header, columns[1].total, columns[1].meaning) == ("Stage", 70, meaning)
 
 
 def test_section_titles_that_explain_the_prices_become_rates(app: Application) -> None:
-    assert not app.imports.import_file(JUDO, dry_run=True).activity_questions
+    assert not member_imports.import_file(app, JUDO, dry_run=True).activity_questions
 
     report = import_sheet(app, JUDO)
     assert [question.proposed_amount for question in report.rate_questions] == [169, 169, 185, 185, 149]
@@ -110,7 +111,7 @@ def test_the_column_that_explains_the_prices_is_preferred_to_another_such_as_bel
     app: Application, tmp_path: Path
 ) -> None:
     lines = "blanche|Éveil|169| blanche|Éveil|169| blanche|Judo|185| jaune|Judo|185| jaune|Judo|185|9 jaune|Judo|185|"
-    report = app.imports.import_file(write_sheet(tmp_path, "Ceinture|Section|Dû|Payé", lines), dry_run=True)
+    report = member_imports.import_file(app, write_sheet(tmp_path, "Ceinture|Section|Dû|Payé", lines), dry_run=True)
     questions = (*report.rate_questions, *report.activity_questions)
     assert {item.name: item.proposed_amount for item in questions if item.proposed_amount} == {
         "Éveil": 169,
@@ -120,7 +121,7 @@ def test_the_column_that_explains_the_prices_is_preferred_to_another_such_as_bel
 
 @pytest.mark.release
 def test_no_price_is_proposed_for_an_activity_whose_price_varies_with_the_rate(app: Application) -> None:
-    preview = app.imports.import_file(DANCE, dry_run=True)
+    preview = member_imports.import_file(app, DANCE, dry_run=True)
     assert {question.proposed_amount for question in preview.rate_questions} == {15}
     assert {question.proposed_amount for question in preview.activity_questions} == {None, 180}
     assert get_asked(import_sheet(app, DANCE)) == 7850

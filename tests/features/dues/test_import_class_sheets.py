@@ -11,6 +11,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportReport
 from secretariat.features.members.models import Party
+from tests.helpers import member_imports
 from tests.helpers.dues_sheets import create_school, format_dues
 
 HEADERS = "Nom;Prénom;Dû;Payé;Date de naissance;Mode;Téléphone;Adresse"
@@ -32,7 +33,7 @@ def write_class_workbook(
 
 def import_joined_sheets(app: Application, path: Path) -> ImportReport:
     source = app.imports.read_source(path, sheet="Mardi", joins_sheets=True)
-    return app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+    return member_imports.run(app, ImportMembers(source=source, mapping=source.mapping))
 
 
 def test_amounts_of_two_sheets_are_added_once_as_the_workbook_grows(app: Application, tmp_path: Path) -> None:

@@ -14,6 +14,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.member_import.rate_matching import UnknownRatesError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
+from tests.helpers import member_imports
 from tests.helpers.dues_sheets import format_dues
 
 NAMES = ("Raison sociale", "Alto Bois", "Brio Vins", "Cap Métal")
@@ -31,7 +32,7 @@ def import_list(app: Application, folder: Path, cells: str, *, title: str = "", 
     path = folder / "liste.csv"
     lines = [f"{name};{line}" for name, line in zip(NAMES, cells.split("|"), strict=True)]
     path.write_text("\n".join((title, *lines)).strip(), encoding="utf-8")
-    return app.imports.import_file(path, **{"records_dues": True, **options})
+    return member_imports.import_file(app, path, **{"records_dues": True, **options})
 
 
 @pytest.mark.parametrize(

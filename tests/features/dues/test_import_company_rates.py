@@ -12,9 +12,12 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.member_import.commands import ImportMembers
+from secretariat.features.member_import.errors import UnchosenRateError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.fields.existing_member_values import load_existing_members
 from secretariat.features.members.rules.sizes import SizeMeasure
+from tests.helpers import member_imports
 
 RATES = (Rate(name="Entreprise", amount=Decimal(160)), Rate(name="Créateur", amount=Decimal(80)))
 
@@ -30,7 +33,7 @@ def _cluster(app: Application) -> None:
 def import_list(app: Application, folder: Path, *lines: str, year: int | None = None) -> ImportReport:
     path = folder / "liste.csv"
     path.write_text("\n".join(lines), encoding="utf-8")
-    return app.imports.import_file(path, answers=ImportAnswers(year=year), records_dues=True)
+    return member_imports.import_file(app, path, answers=ImportAnswers(year=year), records_dues=True)
 
 
 def list_rates(app: Application) -> list[str]:
@@ -76,7 +79,11 @@ def test_a_column_that_seldom_names_a_rate_stays_information(app: Application, t
     ],
 )
 def test_companies_without_a_rate_raise_one_question(app: Application, tmp_path: Path, lines: tuple[str, ...]) -> None:
-    question = import_list(app, tmp_path, *lines).default_rate_question
+    source = app.imports.read_source("\n".join(lines).encode())
+    with pytest.raises(UnchosenRateError):
+        app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+
+    question = app.imports.preview(source).default_rate_question
     assert question is not None
     assert (question.count, question.choices, question.answer) == (2, tuple(rate.name for rate in RATES), None)
 

@@ -15,6 +15,7 @@ from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.rows import ImportReport
+from tests.helpers import member_imports
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.import_files import create_association, csv_file
 from tests.helpers.tables import assert_undoable
@@ -39,7 +40,7 @@ ANSWERS = {
 
 
 def import_list(app: Application, path: Path, *, answer: bool | None = True) -> ImportReport:
-    return app.imports.import_file(path, answer_columns(app, path), records_dues=answer)
+    return member_imports.import_file(app, path, answer_columns(app, path), records_dues=answer)
 
 
 def answer_columns(app: Application, path: Path) -> dict[str, str]:
@@ -47,7 +48,7 @@ def answer_columns(app: Application, path: Path) -> dict[str, str]:
     headers = app.imports.read_source(path).table.headers
     if answers := ANSWERS.get(";".join(headers[1:])):
         return answers
-    columns = app.imports.import_file(path, dry_run=True).open_columns
+    columns = member_imports.import_file(app, path, dry_run=True).open_columns
     return {str(column.position + 1): "payment" for column in columns}
 
 
@@ -64,7 +65,7 @@ def get_paid_by_name(app: Application) -> dict[str, Decimal]:
 
 def read_payment_question(app: Application, path: Path) -> str:
     """Return the question about recording payments that a dry run asks, or an empty string."""
-    return app.imports.import_file(path, answer_columns(app, path), dry_run=True).question
+    return member_imports.import_file(app, path, answer_columns(app, path), dry_run=True).question
 
 
 # Each case gives the headers, the cells of the three members in ``NAMES``, and the amounts that they have then paid.
@@ -245,7 +246,7 @@ def test_two_lines_of_one_member_add_up_if_their_dates_differ(app: Application, 
     prepare_with_dues(app)
     lines = ("200;04/01/2027", "100;05/01/2027", "100;05/01/2027")
     path = write_list(tmp_path, "Montant réglé;Payé le", *lines, names=("Nacelle",) * 3)
-    assert "300,00" in app.imports.preview(app.imports.read_source(path)).payments.detail
+    assert "300,00" in member_imports.preview(app, app.imports.read_source(path)).payments.detail
 
     import_list(app, path)
     assert get_paid_by_name(app) == {"Nacelle": Decimal(300)}
@@ -367,7 +368,7 @@ def test_the_method_and_date_come_from_the_list_and_an_unreadable_date_gives_a_w
     path = write_list(
         tmp_path, headers, "oui;chèque n°1234567;12/01", "oui;espèces;13/01/2027", "oui;Pass’Sport;bientôt"
     )
-    assert app.imports.preview(app.imports.read_source(path)).payments.has_undated
+    assert member_imports.preview(app, app.imports.read_source(path)).payments.has_undated
 
     report = import_list(app, path)
     rows = sorted(app.dues.payments(), key=lambda row: row.name)
@@ -460,7 +461,7 @@ def test_the_preview_does_not_count_the_payment_of_a_newcomer_without_a_headcoun
 ) -> None:
     prepare_with_dues(app)
     path = write_list(tmp_path, "Effectif;Cotisation 2027", "12;payé", ";450", names=("Optilux", "Biolab"))
-    before = app.imports.import_file(path, answer_columns(app, path), dry_run=True)
+    before = member_imports.import_file(app, path, answer_columns(app, path), dry_run=True)
     assert "un adhérent a payé" in before.question
     assert ["nombre de salariés manque" in " ".join(line.warnings) for line in before.lines] == [False, True]
 

@@ -20,6 +20,7 @@ from secretariat.features.members.queries.consents import load_consent_states
 from secretariat.features.members.queries.households import load_guardian_ids
 from secretariat.features.members.rows import ExistingMember
 from secretariat.features.members.rules.members import Purpose, State
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 
 pytestmark = pytest.mark.release
@@ -49,9 +50,11 @@ def import_list(app: Application, text: str, year: int | None) -> ImportReport:
     """Import a list for a season, taking a possible duplicate for the same member."""
     source = app.imports.read_source(text.encode())
     answers = ImportAnswers(year=year)
-    lines = app.imports.preview(source, answers=answers).lines
+    lines = member_imports.preview(app, source, answers=answers).lines
     choices = {line.key: MemberImportAction.MERGE for line in lines if line.status is LineStatus.DOUBTFUL}
-    return app.imports.run(ImportMembers(source=source, mapping=source.mapping, choices=choices, answers=answers))
+    return member_imports.run(
+        app, ImportMembers(source=source, mapping=source.mapping, choices=choices, answers=answers)
+    )
 
 
 def load_member(app: Application) -> ExistingMember:
@@ -161,7 +164,7 @@ def import_amount_due(app: Application, amount: int) -> list[ActionQuestion]:
     source = app.imports.read_source(f"Nom;Prénom;Tarif;Montant dû\nDurand;Emma;Enfant;{amount}\n".encode())
     answers = ImportAnswers(year=2025, changes_protected_dues=True, lowers_dues=True)
     with answering(lambda question: bool(questions.append(question))):
-        app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
+        member_imports.run(app, ImportMembers(source=source, mapping=source.mapping, answers=answers))
     return questions
 
 
@@ -184,7 +187,7 @@ def test_the_season_is_asked_only_of_a_list_that_would_replace_contact_details(a
         import_list(app, text, year)
 
     def list_choices(text: str) -> list[int]:
-        return list(app.imports.preview(app.imports.read_source(text.encode())).season.choices)
+        return list(member_imports.preview(app, app.imports.read_source(text.encode())).season.choices)
 
     assert list_choices(EARLIER) == [2025, 2026]
     assert list_choices(LATER.replace("confirmée", "experte")) == []

@@ -22,6 +22,7 @@ from secretariat.features.member_import.rows import ImportAnswers, ImportReport,
 from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts
 from secretariat.features.members.rules.discounts import Discount
+from tests.helpers import member_imports
 from tests.helpers.club import create_club, give_discount
 from tests.helpers.enrolments import save_discount, set_prorata
 from tests.helpers.tables import assert_undoable
@@ -62,7 +63,7 @@ class Club:
 
     def import_list(self, text: str, **answers: Any) -> ImportReport:
         self._path.write_text(text, encoding="utf-8")
-        return self.app.imports.import_file(self._path, answers=ImportAnswers(**answers))
+        return member_imports.import_file(self.app, self._path, answers=ImportAnswers(**answers))
 
     def dues(self, year: int = 2026) -> list[tuple[Decimal, Decimal]]:
         """Return what is asked and received for each due, in the order in which their holders were imported."""
@@ -399,7 +400,7 @@ def test_first_imported_rates_replace_the_default_category_unless_it_is_needed(
     path.write_text(PAID_LIST + other_line, encoding="utf-8")
     answers = ImportAnswers(rates={"Enfant": RateAnswer(name="Enfant", amount=Decimal(40))})
 
-    app.imports.import_file(path, answers=answers)
+    member_imports.import_file(app, path, answers=answers)
     categories = app.members.categories()
     assert (categories[0].name, len(categories)) == ("Enfant", count)
 

@@ -10,6 +10,7 @@ from secretariat.application.facade import Application
 from secretariat.features.gifts.queries import load_gifts
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.member_import.list_kinds import ListKind
+from tests.helpers import member_imports
 from tests.helpers.dues_sheets import create_school, format_dues, write_sheet
 from tests.helpers.services.accounting_sample import pay
 from tests.helpers.services.privacy_sample import find_person
@@ -20,7 +21,7 @@ pytestmark = pytest.mark.release
 @pytest.fixture(autouse=True)
 def _two_adults(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    app.imports.import_file(write_sheet(tmp_path, "Tarif", "Adulte|Adulte"))
+    member_imports.import_file(app, write_sheet(tmp_path, "Tarif", "Adulte|Adulte"))
 
 
 def list_gifts(app: Application) -> list[tuple[str, Decimal]]:
@@ -50,7 +51,7 @@ def test_a_gift_and_its_dues_are_one_payment_however_the_list_adds_them(
     path = write_sheet(tmp_path, headers, lines)
 
     for _time in range(2):
-        report = app.imports.import_file(path, meanings)
+        report = member_imports.import_file(app, path, meanings)
         assert not report.left_out
         assert format_dues(app) == "60/60 60/0"
         assert list_gifts(app) == [("Anne Roy", 15)]
@@ -58,14 +59,14 @@ def test_a_gift_and_its_dues_are_one_payment_however_the_list_adds_them(
 
 
 def test_a_column_of_gifts_offers_that_meaning_first(app: Application, tmp_path: Path) -> None:
-    (column,) = app.imports.import_file(write_sheet(tmp_path, "Payé;Don", "60;15|;"), dry_run=True).open_columns
+    (column,) = member_imports.import_file(app, write_sheet(tmp_path, "Payé;Don", "60;15|;"), dry_run=True).open_columns
     assert [meaning.key for meaning in column.meanings[:2]] == ["gift", "included_gift"]
 
 
 def test_a_later_list_adds_only_the_new_dues_and_gifts(app: Application, tmp_path: Path) -> None:
-    app.imports.import_file(write_sheet(tmp_path, "Payé;Don", "30;15|;"), {"Don": "gift"})
-    app.imports.import_file(write_sheet(tmp_path, "Payé", "60|"))
-    app.imports.import_file(write_sheet(tmp_path, "Payé;Don", "60;20|;"))
+    member_imports.import_file(app, write_sheet(tmp_path, "Payé;Don", "30;15|;"), {"Don": "gift"})
+    member_imports.import_file(app, write_sheet(tmp_path, "Payé", "60|"))
+    member_imports.import_file(app, write_sheet(tmp_path, "Payé;Don", "60;20|;"))
 
     assert format_dues(app) == "60/60 60/0"
     assert list_gifts(app) == [("Anne Roy", 5), ("Anne Roy", 15)]
@@ -73,21 +74,21 @@ def test_a_later_list_adds_only_the_new_dues_and_gifts(app: Application, tmp_pat
 
 def test_a_gift_that_was_typed_is_not_recorded_again(app: Application, tmp_path: Path) -> None:
     pay(app, find_person(app, "Anne Roy").id, 75, rest_category=CategoryKey.GIFTS)
-    app.imports.import_file(write_sheet(tmp_path, "Payé;Don", "60;15|;"), {"Don": "gift"})
+    member_imports.import_file(app, write_sheet(tmp_path, "Payé;Don", "60;15|;"), {"Don": "gift"})
     assert list_payments(app) == [75]
 
 
 def test_a_gift_on_an_unpaid_line_or_that_is_unreadable_is_named_and_not_recorded(
     app: Application, tmp_path: Path
 ) -> None:
-    report = app.imports.import_file(write_sheet(tmp_path, "Payé;Don", "non;15|oui;#REF!"), {"Don": "gift"})
+    report = member_imports.import_file(app, write_sheet(tmp_path, "Payé;Don", "non;15|oui;#REF!"), {"Don": "gift"})
 
     assert [(amount.line, amount.amount) for amount in report.left_out] == [(2, 15), (3, None)]
     assert not list_gifts(app)
 
 
 def test_a_list_without_payments_of_dues_records_its_gifts(app: Application, tmp_path: Path) -> None:
-    app.imports.import_file(write_sheet(tmp_path, "Don", "15|"), {"Don": "gift"})
+    member_imports.import_file(app, write_sheet(tmp_path, "Don", "15|"), {"Don": "gift"})
 
     assert list_gifts(app) == [("Anne Roy", 15)]
     assert format_dues(app) == "60/0 60/0"
@@ -97,7 +98,7 @@ def test_a_gift_in_a_list_of_payments_keeps_its_date_and_its_cheque(app: Applica
     path = write_sheet(
         tmp_path, "Montant payé;Don;Date de paiement;N° de chèque", "75;15;12/09/2026;1234567|20;20;13/09/2026;7654321"
     )
-    app.imports.import_file(path, {"Don": "included_gift"}, kind=ListKind.PAYMENTS)
+    member_imports.import_file(app, path, {"Don": "included_gift"}, kind=ListKind.PAYMENTS)
 
     assert sorted((row.paid_on, row.amount, row.cheque_number) for row in app.dues.payments()) == [
         (date(2026, 9, 12), 75, "1234567"),
@@ -107,5 +108,5 @@ def test_a_gift_in_a_list_of_payments_keeps_its_date_and_its_cheque(app: Applica
 
 
 def test_refusing_the_payments_records_no_gift(app: Application, tmp_path: Path) -> None:
-    app.imports.import_file(write_sheet(tmp_path, "Payé;Don", "60;15|;"), {"Don": "gift"}, records_dues=False)
+    member_imports.import_file(app, write_sheet(tmp_path, "Payé;Don", "60;15|;"), {"Don": "gift"}, records_dues=False)
     assert not list_payments(app)

@@ -8,6 +8,7 @@ import pytest
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.member_import.text import format_import_totals, format_totals_detail
+from tests.helpers import member_imports
 from tests.helpers.dues_sheets import create_school, import_as_proposed, write_sheet
 
 pytestmark = pytest.mark.release
@@ -65,7 +66,7 @@ def test_cash_added_to_the_list_leaves_the_held_cheque_alone(app: Application, t
 
 def test_preview_says_how_many_dues_will_be_late(app: Application, tmp_path: Path) -> None:
     path = write_sheet(tmp_path, "Dû;T1;T2;Reste", "100;50;50;0|80;40;;40|60;;;60")
-    detail = format_totals_detail(app.imports.import_file(path, dry_run=True))
+    detail = format_totals_detail(member_imports.import_file(app, path, dry_run=True))
     assert "2 cotisations apparaîtront en retard" in detail
 
 

@@ -12,6 +12,7 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.rows import ImportAnswers
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import GYM
 from tests.helpers.dues_sheets import (
@@ -88,7 +89,9 @@ def test_sheet_gives_its_dues_and_payments_and_a_second_import_changes_nothing(
     path = write_sheet(tmp_path, headers, lines)
 
     answers = ANSWERS.get(name, {})
-    assert [column.header for column in app.imports.import_file(path, dry_run=True).open_columns] == list(answers)
+    assert [column.header for column in member_imports.import_file(app, path, dry_run=True).open_columns] == list(
+        answers
+    )
 
     for columns in (answers, {}):
         report = import_as_proposed(app, path, columns)
@@ -163,7 +166,7 @@ def test_price_row_gives_prices_and_no_member(app: Application, tmp_path: Path, 
 
 def test_column_doit_beside_partial_payments_raises_a_question(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    report = app.imports.import_file(write_sheet(tmp_path, "Doit;Versé", "180;60|90;30|70;"), dry_run=True)
+    report = member_imports.import_file(app, write_sheet(tmp_path, "Doit;Versé", "180;60|90;30|70;"), dry_run=True)
 
     assert [question.position for question in report.open_columns if question.is_open] == [2]
 
@@ -177,12 +180,12 @@ def test_lone_amount_is_booked_only_once_its_question_is_answered(
     path = write_sheet(tmp_path, f"Tarif;{header}", "Adulte;60|Enfant;30")
 
     with pytest.raises(UserError, match="90,00"):
-        app.imports.import_file(path)
+        member_imports.import_file(app, path)
     assert not app.overview.rows()
 
-    app.imports.import_file(path, {header: answer}, answers=ImportAnswers(lowers_dues=True))
+    member_imports.import_file(app, path, {header: answer}, answers=ImportAnswers(lowers_dues=True))
     assert format_dues(app) == expected
-    assert not app.imports.import_file(path).open_columns
+    assert not member_imports.import_file(app, path).open_columns
 
 
 def test_each_instalment_keeps_its_means_date_and_number(app: Application, tmp_path: Path) -> None:
@@ -210,7 +213,7 @@ def test_an_aid_named_after_a_card_is_not_a_card_payment(app: Application, tmp_p
 
 
 def preview_prices(app: Application, path: Path) -> dict[str, Decimal | None]:
-    preview = app.imports.import_file(path, dry_run=True)
+    preview = member_imports.import_file(app, path, dry_run=True)
     questions = (*preview.rate_questions, *preview.activity_questions)
     return {question.name: question.proposed_amount for question in questions}
 
@@ -253,13 +256,13 @@ def test_club_sheet_with_a_formule_column_and_dated_instalments_is_not_read_as_o
     lines = "Adulte;60;;30;10/09/2026;30;02/12/2026|Adulte;60;10;50;11/09/2026;;|Enfant;40;;;;;"
     path = write_sheet(tmp_path, headers, lines)
 
-    (question,) = app.imports.import_file(path, dry_run=True).open_columns
+    (question,) = member_imports.import_file(app, path, dry_run=True).open_columns
 
     assert question.header == "Essai déjà réglé"
     # As the amount paid, it would stand for the instalments, which are higher.
     assert ColumnRole.PAYMENT not in [choice.key for choice in question.choices]
 
-    app.imports.import_file(path, {"Essai déjà réglé": ColumnRole.INSTALMENT})
+    member_imports.import_file(app, path, {"Essai déjà réglé": ColumnRole.INSTALMENT})
     assert format_dues(app) == "60/60 60/60 40/0"
     days = sorted(payment.paid_on for payment in app.dues.payments() if payment.amount == 30)
     assert days == [date(2026, 9, 10), date(2026, 12, 2)]

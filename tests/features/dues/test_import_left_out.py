@@ -12,6 +12,7 @@ from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportReport
+from tests.helpers import member_imports
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_payments_list
 
@@ -28,8 +29,8 @@ def club(app: Application) -> Club:
 def import_lines(club: Club, *lines: str, header: str = HEADER) -> ImportReport:
     """Import a list without answering anything, after checking that the preview names the same amounts."""
     source = club.app.imports.read_source("\n".join((header, *lines, "")).encode())
-    preview = club.app.imports.preview(source, takes_doubtful=False)
-    report = club.app.imports.run(ImportMembers(source=source, mapping=source.mapping, takes_doubtful=False))
+    preview = member_imports.preview(club.app, source, takes_doubtful=False)
+    report = member_imports.run(club.app, ImportMembers(source=source, mapping=source.mapping, takes_doubtful=False))
     assert preview.left_out == report.left_out
     return report
 

@@ -4,6 +4,7 @@ import pytest
 
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.list_kinds import ListKind
+from tests.helpers import member_imports
 from tests.helpers.dues_sheets import create_school, format_dues
 
 INSTALMENTS = (
@@ -21,7 +22,7 @@ def import_lines(app, tmp_path):
     def import_lines(*lines, dry_run=False):
         path = tmp_path / "liste.csv"
         path.write_text("\n".join(lines), encoding="utf-8")
-        return app.imports.import_file(path, dry_run=dry_run)
+        return member_imports.import_file(app, path, dry_run=dry_run)
 
     create_school(app)
     import_lines("Nom;Prénom;Tarif;E-mail", "Roy;Anne;Adulte;roy@example.org", "Blin;Luc;Enfant;blin@example.org")

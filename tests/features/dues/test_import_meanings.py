@@ -12,6 +12,7 @@ from secretariat.features.member_import.errors import UnknownListKindError
 from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.models import ImportMapping
+from tests.helpers import member_imports
 from tests.helpers.dues_sheets import create_school, format_dues, write_sheet
 
 pytestmark = pytest.mark.release
@@ -22,7 +23,7 @@ PAYMENTS = "Date;Nom;Prénom;Montant;Mode\n12/09/2026;Roy;Anne;60;Chèque\n13/09
 @pytest.fixture(autouse=True)
 def _two_adults(app: Application, tmp_path: Path) -> None:
     create_school(app)
-    app.imports.import_file(write_sheet(tmp_path, "Tarif", "Adulte|Adulte"))
+    member_imports.import_file(app, write_sheet(tmp_path, "Tarif", "Adulte|Adulte"))
 
 
 def write_text(folder: Path, text: str) -> Path:
@@ -39,27 +40,27 @@ def test_preview_says_what_a_file_with_clear_titles_is(app: Application, tmp_pat
         ("Montant payé;Mode", "60;chèque|25;espèces", ListKind.PAYMENTS),
         ("Montant;Date de paiement", "60;12/09/2026|25;13/09/2026", ListKind.PAYMENTS),
     ):
-        report = app.imports.import_file(write_sheet(tmp_path, headers, lines), dry_run=True)
+        report = member_imports.import_file(app, write_sheet(tmp_path, headers, lines), dry_run=True)
         assert (report.kind, report.is_kind_open, report.open_columns) == (kind, False, ()), headers
 
 
 def test_dated_amounts_wait_for_their_kind_and_lower_no_due(app: Application, tmp_path: Path) -> None:
     path = write_text(tmp_path, PAYMENTS)
     with pytest.raises(UnknownListKindError):
-        app.imports.import_file(path)
+        member_imports.import_file(app, path)
 
-    app.imports.import_file(path, kind=ListKind.PAYMENTS)
+    member_imports.import_file(app, path, kind=ListKind.PAYMENTS)
     assert format_dues(app) == "60/60 60/25"
     assert sorted(payment.paid_on for payment in app.dues.payments()) == [date(2026, 9, 12), date(2026, 9, 13)]
 
-    app.imports.import_file(write_text(tmp_path, f"{PAYMENTS}\n13/10/2026;Blin;Luc;35;Espèces"))
+    member_imports.import_file(app, write_text(tmp_path, f"{PAYMENTS}\n13/10/2026;Blin;Luc;35;Espèces"))
     assert format_dues(app) == "60/60 60/60"
 
 
 def test_dated_amounts_of_enrolments_wait_for_their_meaning(app: Application, tmp_path: Path) -> None:
     path = write_text(tmp_path, PAYMENTS)
-    (amounts,) = app.imports.import_file(path, dry_run=True, kind=ListKind.ENROLMENTS).open_columns
-    (means,) = app.imports.import_file(path, {"Montant": "amount_due"}, dry_run=True).open_columns
+    (amounts,) = member_imports.import_file(app, path, dry_run=True, kind=ListKind.ENROLMENTS).open_columns
+    (means,) = member_imports.import_file(app, path, {"Montant": "amount_due"}, dry_run=True).open_columns
 
     assert (amounts.header, amounts.total) == ("Montant", 85)
     assert (means.header, means.total) == ("Mode", 2)
@@ -68,17 +69,19 @@ def test_dated_amounts_of_enrolments_wait_for_their_meaning(app: Application, tm
 def test_amount_that_an_earlier_version_took_for_due_is_asked_about_in_the_next_list(
     app: Application, tmp_path: Path
 ) -> None:
-    app.imports.import_file(write_text(tmp_path, PAYMENTS), kind=ListKind.PAYMENTS)
+    member_imports.import_file(app, write_text(tmp_path, PAYMENTS), kind=ListKind.PAYMENTS)
     with app.store.write("Layout") as unit:
         for layout in unit.session.query(ImportMapping):
             fields = {key: value for key, value in layout.fields.items() if key != "kind"}
             layout.fields = fields | {"roles": {"3": "amount_due"}}
 
-    assert app.imports.import_file(write_text(tmp_path, PAYMENTS.replace("25", "20")), dry_run=True).is_kind_open
+    assert member_imports.import_file(
+        app, write_text(tmp_path, PAYMENTS.replace("25", "20")), dry_run=True
+    ).is_kind_open
 
 
 def test_sums_of_a_file_called_contact_details_are_shown_and_not_read(app: Application, tmp_path: Path) -> None:
-    report = app.imports.import_file(write_sheet(tmp_path, "Dû;Payé", "50;50|50;"), kind=ListKind.CONTACTS)
+    report = member_imports.import_file(app, write_sheet(tmp_path, "Dû;Payé", "50;50|50;"), kind=ListKind.CONTACTS)
 
     assert format_dues(app) == "60/0 60/0"
     assert [(column.total, column.meaning) for column in report.figure_columns] == [
@@ -89,7 +92,7 @@ def test_sums_of_a_file_called_contact_details_are_shown_and_not_read(app: Appli
 
 def test_sums_for_something_else_than_dues_wait_for_their_meaning(app: Application, tmp_path: Path) -> None:
     for title in ("Montant repas", "Montant remboursé", "Tee-shirt", "Caution", "Repas payé"):
-        report = app.imports.import_file(write_sheet(tmp_path, f"{title};Payé", "15;60|;20"), dry_run=True)
+        report = member_imports.import_file(app, write_sheet(tmp_path, f"{title};Payé", "15;60|;20"), dry_run=True)
         assert [column.header for column in report.open_columns] == [title]
 
 
@@ -98,30 +101,30 @@ def test_an_exemption_cancels_an_existing_due_only_after_a_question_with_its_amo
 ) -> None:
     path = write_sheet(tmp_path, "Payé", "exonéré|oui|exonéré")
 
-    report = app.imports.import_file(path)
+    report = member_imports.import_file(app, path)
     assert [due.amount for due in report.season.lowered_dues] == [60]
     assert format_dues(app) == "60/0 60/60 0/0"
 
-    app.imports.import_file(path, answers=ImportAnswers(lowers_dues=True))
+    member_imports.import_file(app, path, answers=ImportAnswers(lowers_dues=True))
     assert format_dues(app) == "0/0 60/60 0/0"
-    assert not app.imports.import_file(path, dry_run=True).season.lowered_dues
+    assert not member_imports.import_file(app, path, dry_run=True).season.lowered_dues
 
 
 def test_a_refused_exemption_keeps_the_due_and_is_not_asked_again(app: Application, tmp_path: Path) -> None:
     path = write_sheet(tmp_path, "Payé", "exonéré|oui")
-    app.imports.import_file(path, answers=ImportAnswers(lowers_dues=False))
+    member_imports.import_file(app, path, answers=ImportAnswers(lowers_dues=False))
 
     assert format_dues(app) == "60/0 60/60"
-    assert not app.imports.import_file(path, dry_run=True).season.lowered_dues
+    assert not member_imports.import_file(app, path, dry_run=True).season.lowered_dues
 
 
 def test_gift_waits_with_its_total_and_skipping_it_is_remembered(app: Application, tmp_path: Path) -> None:
     path = write_sheet(tmp_path, "Payé;Don", "60;15|;")
     with pytest.raises(UserError, match="15,00"):
-        app.imports.import_file(path)
-    app.imports.import_file(path, {"Don": "skip"})
+        member_imports.import_file(app, path)
+    member_imports.import_file(app, path, {"Don": "skip"})
 
-    report = app.imports.import_file(write_sheet(tmp_path, "Payé;Don", "60;15|60;5"))
+    report = member_imports.import_file(app, write_sheet(tmp_path, "Payé;Don", "60;15|60;5"))
     assert format_dues(app) == "60/60 60/60"
     assert [(column.total, column.meaning) for column in report.figure_columns] == [(120, "payment"), (20, "skip")]
 
@@ -136,13 +139,13 @@ def test_gift_waits_with_its_total_and_skipping_it_is_remembered(app: Applicatio
 )
 def test_payment_that_came_back_waits_for_an_answer(app: Application, tmp_path: Path, headers: str, lines: str) -> None:
     path = write_sheet(tmp_path, headers, lines)
-    report = app.imports.import_file(path)
+    report = member_imports.import_file(app, path)
     (question,) = report.value_questions
     assert format_dues(app) == "60/0 60/60"
     assert [amount.amount for amount in report.left_out] == [60]
 
-    assert not app.imports.import_file(path, answers=ImportAnswers(values={question.key: "unpaid"})).left_out
-    app.imports.import_file(path, answers=ImportAnswers(values={question.key: "paid"}))
+    assert not member_imports.import_file(app, path, answers=ImportAnswers(values={question.key: "unpaid"})).left_out
+    member_imports.import_file(app, path, answers=ImportAnswers(values={question.key: "paid"}))
     assert format_dues(app) == "60/60 60/60"
 
 
@@ -150,12 +153,14 @@ def test_payment_that_came_back_waits_for_an_answer(app: Application, tmp_path: 
 def test_unreadable_amount_is_neither_nothing_nor_a_full_payment(app: Application, tmp_path: Path, cell: str) -> None:
     path = write_sheet(tmp_path, "Date de paiement;Montant payé", f"12/09/2026;{cell}|12/09/2026;60")
 
-    assert [question.value for question in app.imports.import_file(path).value_questions] == [cell]
+    assert [question.value for question in member_imports.import_file(app, path).value_questions] == [cell]
     assert format_dues(app) == "60/0 60/60"
 
 
 def test_amounts_and_dates_are_read_as_people_and_spreadsheets_write_them(app: Application, tmp_path: Path) -> None:
-    report = app.imports.import_file(write_sheet(tmp_path, "Date de paiement;Montant payé", "46277;30€50|5 sept.;60"))
+    report = member_imports.import_file(
+        app, write_sheet(tmp_path, "Date de paiement;Montant payé", "46277;30€50|5 sept.;60")
+    )
 
     assert sorted((payment.amount, payment.paid_on) for payment in app.dues.payments()) == [
         (Decimal("30.50"), date(2026, 9, 12)),
@@ -172,5 +177,5 @@ def test_equal_payments_with_different_payers_or_references_both_count(
     path = write_text(tmp_path, "\n".join((f"Date;Nom;Prénom;Montant payé;Mode;{title}", *lines)))
 
     for _import in ("first", "repeated"):
-        app.imports.import_file(path)
+        member_imports.import_file(app, path)
         assert [payment.amount for payment in app.dues.payments()] == [30, 30]

@@ -6,6 +6,7 @@ import pytest
 
 from secretariat.application.facade import Application
 from secretariat.features.member_import.rows import ImportAnswers
+from tests.helpers import member_imports
 from tests.helpers.dues_sheets import create_school, format_dues, write_sheet
 
 pytestmark = pytest.mark.release
@@ -44,8 +45,8 @@ def list_payments(app: Application) -> list[str]:
 def test_sheet_books_only_what_it_proves(app: Application, tmp_path: Path, name: str) -> None:
     headers, lines, expected, question_count = SHEETS[name]
     path = write_sheet(tmp_path, f"Total dû;{headers}", lines)
-    columns = app.imports.import_file(path, dry_run=True).open_columns
-    report = app.imports.import_file(path, {column.header: "information" for column in columns[:1]})
+    columns = member_imports.import_file(app, path, dry_run=True).open_columns
+    report = member_imports.import_file(app, path, {column.header: "information" for column in columns[:1]})
 
     assert format_dues(app) == expected
     assert app.dues.season_totals().credit == 0
@@ -55,7 +56,7 @@ def test_sheet_books_only_what_it_proves(app: Application, tmp_path: Path, name:
 
 
 def test_tick_gives_the_means_of_a_payment(app: Application, tmp_path: Path) -> None:
-    app.imports.import_file(write_sheet(tmp_path, "Total dû;Chèque;Espèces;Payé", "80;;x;oui|70;x;;oui"))
+    member_imports.import_file(app, write_sheet(tmp_path, "Total dû;Chèque;Espèces;Payé", "80;;x;oui|70;x;;oui"))
     assert list_payments(app) == ["CASH 80", "CHEQUE 70"]
 
 
@@ -70,16 +71,16 @@ def test_one_answer_books_the_payments(
     app: Application, tmp_path: Path, headers: str, lines: str, expected: list[str]
 ) -> None:
     path = write_sheet(tmp_path, f"Total dû;{headers}", lines)
-    column = app.imports.import_file(path, dry_run=True).open_columns[0]
+    column = member_imports.import_file(app, path, dry_run=True).open_columns[0]
 
-    app.imports.import_file(path, {column.header: "paid_mark" if column.is_count else "instalment"})
-    assert not app.imports.import_file(path).open_columns
+    member_imports.import_file(app, path, {column.header: "paid_mark" if column.is_count else "instalment"})
+    assert not member_imports.import_file(app, path).open_columns
     assert list_payments(app) == expected
 
 
 def test_bounced_or_refunded_cheques_are_reported_and_not_booked(app: Application, tmp_path: Path) -> None:
     lines = "80;40;40;rejeté|80;40;;remboursé|80;40;40;chèque rejeté|80;40;40;oui"
-    report = app.imports.import_file(write_sheet(tmp_path, "Total dû;Chèque 1;Chèque 2;Payé", lines))
+    report = member_imports.import_file(app, write_sheet(tmp_path, "Total dû;Chèque 1;Chèque 2;Payé", lines))
 
     assert format_dues(app) == "80/0 80/0 80/0 80/80"
     assert [len(line.warnings) for line in report.lines] == [1, 1, 1, 0]
@@ -88,25 +89,28 @@ def test_bounced_or_refunded_cheques_are_reported_and_not_booked(app: Applicatio
 @pytest.mark.both_databases
 def test_updated_list_adds_the_payments_that_are_new(app: Application, tmp_path: Path) -> None:
     for lines in ("80;;30;|90;;10;|95;;;70", "80;50;30;|90;10;25;|95;25;;70"):
-        app.imports.import_file(write_sheet(tmp_path, "Total dû;Chèque;Espèces;Pass'Sport", lines))
+        member_imports.import_file(app, write_sheet(tmp_path, "Total dû;Chèque;Espèces;Pass'Sport", lines))
     assert list_payments(app) == ["CASH 10", "CASH 15", "CASH 30", "CHEQUE 10", "CHEQUE 25", "CHEQUE 50", "VOUCHER 70"]
 
 
 def test_negative_balance_among_debts_is_an_overpayment(app: Application, tmp_path: Path) -> None:
-    app.imports.import_file(write_sheet(tmp_path, "Total dû;Reste à payer", "80;-20|80;0|80;30"))
+    member_imports.import_file(app, write_sheet(tmp_path, "Total dû;Reste à payer", "80;-20|80;0|80;30"))
     assert format_dues(app) == "80/80 80/80 80/50"
     assert app.dues.season_totals().credit == 20
 
 
 def test_blank_balance_is_asked_about(app: Application, tmp_path: Path) -> None:
     path = write_sheet(tmp_path, "Total dû;Reste à payer", "80;|80;30")
-    (question,) = app.imports.import_file(path).value_questions
+    (question,) = member_imports.import_file(app, path).value_questions
     assert format_dues(app) == "80/0 80/50"
 
-    app.imports.import_file(path, answers=ImportAnswers(values={question.key: "paid"}))
+    member_imports.import_file(app, path, answers=ImportAnswers(values={question.key: "paid"}))
     assert format_dues(app) == "80/80 80/50"
 
 
 def test_declining_the_payments_lists_the_debts_that_would_remain(app: Application, tmp_path: Path) -> None:
     path = write_sheet(tmp_path, "Tarif;Payé", "Adulte;oui|Enfant;non")
-    assert [debt.amount for debt in app.imports.import_file(path, dry_run=True, records_dues=False).debts] == [60, 40]
+    assert [debt.amount for debt in member_imports.import_file(app, path, dry_run=True, records_dues=False).debts] == [
+        60,
+        40,
+    ]

@@ -11,6 +11,7 @@ from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.errors import LoweredDuesError
 from secretariat.features.member_import.rows import ImportAnswers
+from tests.helpers import member_imports
 from tests.helpers.document_text import english_screens
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
@@ -29,7 +30,7 @@ def import_lines(club, *lines, **answers):
 
 
 def preview_lines(club, *lines):
-    return club.app.imports.preview(club.app.imports.read_source("\n".join(lines).encode()))
+    return member_imports.preview(club.app, club.app.imports.read_source("\n".join(lines).encode()))
 
 
 def order(rate="Adulte", price=120, promo=0):
@@ -130,9 +131,9 @@ def test_preview_gathers_a_forms_question_and_shows_the_effect_of_its_answer(clu
     content = build_members_list(order("Enfant", 80))
     source = club.app.imports.read_source(content)
 
-    (question,) = club.app.imports.preview(source).form_questions
+    (question,) = member_imports.preview(club.app, source).form_questions
     answers = {"alternatives": {question: True}, "lowers_dues": True}
-    assert club.app.imports.preview(source, answers=ImportAnswers(**answers)).totals.asked == 80
+    assert member_imports.preview(club.app, source, answers=ImportAnswers(**answers)).totals.asked == 80
 
     import_members_list(club.app, content, **answers)
     assert club.dues() == {"Marc": (80, 80)}

@@ -16,6 +16,7 @@ from secretariat.features.members_tab.member_filter_fields import find_missing_m
 from secretariat.features.members_tab.queries.member_list import load_joining_details
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.merge.commands import MergeRecords
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.services.online_orders import (
     OrderedMember,
@@ -65,7 +66,7 @@ def test_a_list_of_payments_does_not_set_a_joining_date(club: Application) -> No
     content = build_payments_list(ORDER._replace(day=BEFORE_ENTRY, payer="Emma Duval"))
     (email,) = (cell for cell in content.decode().split(";") if "@" in cell)
     source = club.imports.read_source(content, payers=(email,))
-    club.imports.run(ImportMembers(source=source, mapping=source.mapping))
+    member_imports.run(club, ImportMembers(source=source, mapping=source.mapping))
 
     emma = find_member_row(club, "Emma")
     assert emma.email == email

@@ -25,6 +25,7 @@ from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.importing.payment_questions import PaymentAnswers
+from tests.helpers import member_imports
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import (
@@ -243,7 +244,7 @@ def test_money_that_is_not_understood_is_reported(club: Club, written: str, inst
 
 def test_amounts_of_orders_under_an_unknown_title_wait_for_their_meaning(club: Club) -> None:
     content = build_members_list(build_adult_order(1, "Hugo Blanc")).replace(b"Montant tarif", b"Valeur")
-    preview = club.app.imports.preview(club.app.imports.read_source(content))
+    preview = member_imports.preview(club.app, club.app.imports.read_source(content))
     assert [(column.header, column.total) for column in preview.open_columns] == [("Valeur", 120)]
 
 

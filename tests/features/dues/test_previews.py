@@ -9,6 +9,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.commands import EditPayment
+from tests.helpers import member_imports
 from tests.helpers.commit_steps import run_before_commits
 from tests.helpers.services.accounting_sample import pay
 from tests.helpers.services.marked_club import OCTOBER, MarkedClub
@@ -38,4 +39,4 @@ def test_the_preview_of_an_import_reports_the_refusal_of_a_check(app: Applicatio
     path.write_text("Nom;Prénom;Tarif\nDenis;Dora;Adulte\n", encoding="utf-8")
     run_before_commits(app, refuse)
 
-    assert "Refused by a check" in app.imports.import_file(path, dry_run=True).notes
+    assert "Refused by a check" in member_imports.import_file(app, path, dry_run=True).notes

@@ -15,6 +15,7 @@ from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.fields.cell_parsers import InvalidMemberCellError, parse_turnover
 from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.features.merge.commands import MergeRecords
+from tests.helpers import member_imports
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import read_letter_texts
 from tests.helpers.services.dues_sample import COMPANIES, JANUARY, build_dues_call, prepare
@@ -105,7 +106,7 @@ def test_an_imported_turnover_takes_its_year_and_unit_from_its_header_and_correc
     path.write_text(f"Raison sociale;CA 2026 (k€)\n{name};850,5", encoding="utf-8")
 
     with answering(lambda question: question.highlights_alternative):
-        app.imports.import_file(path)
+        member_imports.import_file(app, path)
 
     assert [(row.counted_on, row.count) for row in app.members.member(members["Brume"]).turnovers] == [
         (DECEMBER, 850_500)
@@ -122,7 +123,7 @@ def test_a_column_of_turnovers_gives_figures_or_else_brackets(
     path = tmp_path / "liste.csv"
     path.write_text(f"Raison sociale;Chiffre d’affaires\nZinc Industrie;{cell}", encoding="utf-8")
 
-    app.imports.import_file(path)
+    member_imports.import_file(app, path)
 
     detail = app.members.member(next(row.id for row in app.overview.rows() if row.name == "Zinc Industrie"))
     assert (detail.turnover_bracket, [row.count for row in detail.turnovers]) == (bracket, turnovers)

@@ -23,6 +23,7 @@ from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.hookspecs.dashboard import TodoItem
 from secretariat.importing.payment_questions import PaymentAnswers
+from tests.helpers import member_imports
 from tests.helpers.cli.runner import Run
 from tests.helpers.cli.scales import run_json
 from tests.helpers.dance_club import DanceClub
@@ -213,7 +214,7 @@ def test_a_list_of_the_season_enrols_somebody_who_waited(app: Application, club:
     file = tmp_path / "saison.csv"
     file.write_text("Nom;Prénom;Tarif;Activités;Montant payé\nRoy;Léa;Foyer;Jazz;320\n", encoding="utf-8")
 
-    report = app.imports.import_file(file)
+    report = member_imports.import_file(app, file)
 
     assert not report.lines[0].warnings
     (due,) = app.dues.member_dues(lea)
@@ -259,7 +260,7 @@ def test_an_exported_list_leaves_her_waiting(app: Application, club: FullClub, t
     lea = club.add("Léa Roy")
     app.overview.export_members(tmp_path / "liste.xlsx")
 
-    app.imports.import_file(tmp_path / "liste.xlsx")
+    member_imports.import_file(app, tmp_path / "liste.xlsx")
 
     assert not club.asked(lea)
     assert club.list_waiting() == ["Léa Roy"]

@@ -26,6 +26,7 @@ from secretariat.features.events.service.registrations import RegistrationsClose
 from secretariat.features.member_import.errors import TicketListError
 from secretariat.features.members.models import Contact, Membership
 from secretariat.formats.table_writer import write_table
+from tests.helpers import member_imports
 from tests.helpers.services.events import PARIS, draft
 from tests.helpers.services.tickets_sample import (
     EVENTBRITE,
@@ -425,7 +426,7 @@ def test_the_member_import_refuses_a_ticket_file(app: Application, tmp_path: Pat
     prepare_workshop(app)
     file = write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS, name="a.csv")
     with pytest.raises(TicketListError):
-        app.imports.import_file(file)
+        member_imports.import_file(app, file)
 
 
 def test_a_long_list_takes_no_more_sql_statements_than_a_short_one(app: Application) -> None:

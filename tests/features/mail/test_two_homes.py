@@ -12,6 +12,7 @@ from secretariat.features.mail.family_letters import address_together, group_add
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.members.commands import EditMember, NewGuardian
 from secretariat.features.members.rules.members import Channel
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 
@@ -99,7 +100,7 @@ def test_an_imported_address_changes_one_home(app: Application, children: Childr
     edit(app, children.nina, **NO_ADDRESS)
     lines = ["Nom;Prénom;Né le;Adresse;Code postal;Ville", f"Bernard;Nina;01/01/2020;{NEUVE};44000;Nantes"]
     source = app.imports.read_source("\n".join(lines).encode())
-    app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+    member_imports.run(app, ImportMembers(source=source, mapping=source.mapping))
 
     assert list_streets(app, children) == [LILAS, "1, r. des Lilas", NEUVE]
     assert len(app.members.member(children.nina).household) == 4

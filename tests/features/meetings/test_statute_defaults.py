@@ -36,6 +36,7 @@ from secretariat.features.meetings.voting.commands import RecordElection, Stated
 from secretariat.features.members.models import Category, Party
 from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.enclosures import UnreadablePdfError
+from tests.helpers import member_imports
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.real_statutes import SINCE, TEXTS, record_statutes
 from tests.helpers.services.board_sample import at
@@ -187,7 +188,7 @@ def test_external_convocation_is_checked_against_the_notice_period(
 
 def test_representative_imported_without_a_date_represents_the_member_at_earlier_meetings(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Amis"))
-    app.imports.import_file(FILES / "membres.csv")
+    member_imports.import_file(app, FILES / "membres.csv")
     past = build_assembly(held_on=app.today - timedelta(days=90), proxies_due_on=None, proxies_due_at=None)
     electors = app.meetings.roll(app.meetings.save_meeting(past)).entries
     assert "Lucie Vannier" in {elector.representative for elector in electors}

@@ -15,6 +15,7 @@ from secretariat.features.members.fields.existing_member_values import load_exis
 from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.models import Consent
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import create_association, csv_file
 
 
@@ -135,8 +136,8 @@ def import_lines(app: Application, path: Path, lines: list[dict[str, str]]) -> l
     rows = [KEYS, *([line.get(key, "") for key in KEYS] for line in lines)]
     source = app.imports.read_source(csv_file(path, rows), has_header=True, anyway=True)
     mapping = MemberColumnMapping(keys=tuple(KEYS))
-    preview = list(app.imports.preview(source, mapping).lines)
-    app.imports.run(ImportMembers(source=source, mapping=mapping))
+    preview = list(member_imports.preview(app, source, mapping).lines)
+    member_imports.run(app, ImportMembers(source=source, mapping=mapping))
     return preview
 
 

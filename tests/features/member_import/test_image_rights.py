@@ -10,6 +10,7 @@ from python_calamine import CalamineWorkbook
 from secretariat.core.errors import UserError
 from secretariat.features.association.export_service import FullExportService
 from secretariat.features.members.commands import AddConsent, SaveCustomField
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.duplicates_sample import merge
@@ -27,7 +28,7 @@ def import_answers(app, folder, answers, title="Droit à l'image"):
         (name, "Anne", f"{name}@example.org", answer)
         for name, answer in zip(("Aubert", "Blanc", "Caron"), answers, strict=True)
     ]
-    return app.imports.import_file(csv_file(folder / "liste.csv", rows))
+    return member_imports.import_file(app, csv_file(folder / "liste.csv", rows))
 
 
 def read_answers(app):

@@ -19,6 +19,7 @@ from secretariat.features.member_import.rows import LineStatus, MemberImportActi
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.formats.table_reader import UnreadableFileError
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import counts, create_association, csv_file, names
 from tests.helpers.tables import assert_undoable, dump_tables
 
@@ -44,16 +45,16 @@ def _find_party_id(app: Application, name: str) -> int:
 
 def test_an_import_is_one_undo_step(app: Application, source: Path) -> None:
     create_association(app)
-    assert_undoable(app, lambda: app.imports.import_file(source))
+    assert_undoable(app, lambda: member_imports.import_file(app, source))
     assert app.history()[0].label
 
 
 def test_the_same_file_twice_creates_and_changes_nothing(app: Application, source: Path) -> None:
-    create_association(app).imports.import_file(source)
+    member_imports.import_file(create_association(app), source)
     before = dump_tables(app.store)
     entries = len(app.history())
 
-    report = app.imports.import_file(source)
+    report = member_imports.import_file(app, source)
     assert counts(report) == {"unchanged": 3}
     assert report.was_imported
     assert dump_tables(app.store) == before
@@ -62,7 +63,7 @@ def test_the_same_file_twice_creates_and_changes_nothing(app: Application, sourc
 
 def test_a_dry_run_writes_nothing(app: Application, source: Path) -> None:
     before = dump_tables(create_association(app).store)
-    report = app.imports.import_file(source, dry_run=True)
+    report = member_imports.import_file(app, source, dry_run=True)
     assert counts(report) == {"new": 3}
     assert not report.is_written
     assert dump_tables(app.store) == before
@@ -73,7 +74,7 @@ def test_a_broken_file_writes_nothing(app: Application, tmp_path: Path) -> None:
     broken = tmp_path / "liste.xlsx"
     broken.write_bytes(b"PK\x03\x04" + b"broken" * 50)
     with pytest.raises(UnreadableFileError):
-        app.imports.import_file(broken)
+        member_imports.import_file(app, broken)
     assert dump_tables(app.store) == before
 
 
@@ -82,9 +83,9 @@ def test_a_cancelled_import_leaves_everything_as_before(app: Application, source
     create_association(app)
     before = dump_tables(app.store)
     with pytest.raises(OperationCancelledError):
-        app.imports.import_file(source, progress=_CancellingProgress(stop_at))
+        member_imports.import_file(app, source, progress=_CancellingProgress(stop_at))
     assert dump_tables(app.store) == before
-    assert app.imports.import_file(source).to_create == 3
+    assert member_imports.import_file(app, source).to_create == 3
 
 
 class _CancellingProgress(Progress):
@@ -102,7 +103,7 @@ class _CancellingProgress(Progress):
 
 
 def test_changes_are_previewed_field_by_field_and_imported_as_one_undo_step(app: Application, source: Path) -> None:
-    create_association(app).imports.import_file(source)
+    member_imports.import_file(create_association(app), source)
     later = csv_file(
         source.parent / "suite.csv",
         (
@@ -113,7 +114,7 @@ def test_changes_are_previewed_field_by_field_and_imported_as_one_undo_step(app:
         ),
     )
 
-    report = app.imports.import_file(later, dry_run=True)
+    report = member_imports.import_file(app, later, dry_run=True)
     assert counts(report) == {"new": 1, "changed": 1, "unchanged": 1}
     changes = {difference.label: (difference.before, difference.after) for difference in report.lines[0].differences}
     assert changes == {
@@ -122,7 +123,7 @@ def test_changes_are_previewed_field_by_field_and_imported_as_one_undo_step(app:
         "Domaines": ("Bois, Mer", "Bois, Mer, Voile"),
     }
 
-    assert_undoable(app, lambda: app.imports.import_file(later))
+    assert_undoable(app, lambda: member_imports.import_file(app, later))
     detail = app.members.member(_find_party_id(app, "Menuiserie Océane"))
     assert (detail.email, detail.domains) == ("neuf@menuiserie.fr", ("Bois", "Mer", "Voile"))
     assert [row.count for row in detail.headcounts] == [15]
@@ -130,9 +131,9 @@ def test_changes_are_previewed_field_by_field_and_imported_as_one_undo_step(app:
 
 
 def test_an_empty_cell_does_not_clear_the_stored_value(app: Application, tmp_path: Path) -> None:
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", ROWS))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", ROWS))
     rows = (HEADERS, ("Menuiserie Océane", "17000", "", "", "12345678200010", "", ""))
-    assert counts(app.imports.import_file(csv_file(tmp_path / "b.csv", rows))) == {"unchanged": 1}
+    assert counts(member_imports.import_file(app, csv_file(tmp_path / "b.csv", rows))) == {"unchanged": 1}
 
 
 def test_unreadable_values_give_warnings_and_are_kept_in_the_notes(app: Application, tmp_path: Path) -> None:
@@ -141,7 +142,7 @@ def test_unreadable_values_give_warnings_and_are_kept_in_the_notes(app: Applicat
         ("Les Roseaux", "pas de mail", "voir Ana", "12345678200011", "une dizaine"),
     )
 
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     detail = app.members.member(_find_party_id(app, "Les Roseaux"))
     assert (detail.email, detail.phone, detail.siret) == ("", "", "")
     assert detail.headcounts == ()
@@ -153,7 +154,7 @@ def test_a_date_that_cannot_be_read_does_not_refuse_the_member(app: Application,
     dates = ("31/02/2024", "03/12", "1204", "mars 2019", "n/a", "?", "-", "03-mars-24")
     rows = (("Société", "Date d'adhésion"), *((f"Membre {text}", text) for text in dates))
 
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     assert counts(report) == {"new": len(dates)}
     assert [line.line for line in report.lines if line.warnings] == [2, 3, 4]
     assert any("mars 2019" in note and "01/03/2019" in note for note in report.notes)
@@ -180,7 +181,7 @@ def test_lines_without_a_name_or_with_impossible_dates_are_refused_with_their_li
         ("Les Frênes", "", "01/03/2024", ""),
     )
 
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     refused = {line.line: line.reasons for line in report.lines if line.status is LineStatus.REFUSED}
     assert list(refused) == [2, 3]
     assert all(reasons for reasons in refused.values())
@@ -192,9 +193,9 @@ def test_columns_with_unknown_headers_can_be_mapped_explicitly(app: Application,
     rows = (("Machin", "Truc"), ("Les Roseaux", "roseaux@marais.fr"))
     path = csv_file(tmp_path / "liste.csv", rows)
     with pytest.raises(NoNameColumnError):
-        create_association(app).imports.import_file(path)
+        member_imports.import_file(create_association(app), path)
 
-    report = app.imports.import_file(path, {"machin": "name", "Truc": "E-mail"})
+    report = member_imports.import_file(app, path, {"machin": "name", "Truc": "E-mail"})
     assert counts(report) == {"new": 1}
     assert app.overview.rows()[0].email == "roseaux@marais.fr"
 
@@ -203,26 +204,26 @@ def test_columns_with_unknown_headers_can_be_mapped_explicitly(app: Application,
 def test_an_unknown_column_or_field_is_refused(app: Application, tmp_path: Path, override: dict[str, str]) -> None:
     path = csv_file(tmp_path / "liste.csv", (("Société", "CP"), ("Les Roseaux", "16000")))
     with pytest.raises(InvalidMemberMappingError):
-        create_association(app).imports.import_file(path, override)
+        member_imports.import_file(create_association(app), path, override)
 
 
 def test_a_column_mapping_is_remembered_for_the_same_headers(app: Application, tmp_path: Path) -> None:
     first = csv_file(tmp_path / "a.csv", (("Machin", "Truc"), ("Les Roseaux", "16000")))
-    create_association(app).imports.import_file(first, {"Machin": "name", "Truc": "postcode"})
+    member_imports.import_file(create_association(app), first, {"Machin": "name", "Truc": "postcode"})
     again = csv_file(tmp_path / "b.csv", (("Machin", "Truc"), ("Les Saules", "17000")))
     source = app.imports.read_source(again)
     assert source.mapping.is_remembered
-    assert counts(app.imports.import_file(again)) == {"new": 1}
+    assert counts(member_imports.import_file(app, again)) == {"new": 1}
 
 
 def test_a_number_that_another_member_holds_is_not_taken(app: Application, tmp_path: Path) -> None:
-    first_report = create_association(app).imports.import_file(
-        csv_file(tmp_path / "a.csv", (("Numéro d'adhérent", "Société"), ("7", "Les Roseaux")))
+    first_report = member_imports.import_file(
+        create_association(app), csv_file(tmp_path / "a.csv", (("Numéro d'adhérent", "Société"), ("7", "Les Roseaux")))
     )
     assert first_report.to_create == 1
 
     rows = (("Numéro d'adhérent", "Société"), ("7", "Les Saules"), ("8", "Les Frênes"), ("8", "Les Aulnes"))
-    report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
+    report = member_imports.import_file(app, csv_file(tmp_path / "b.csv", rows))
     numbers = {row.name: row.number for row in app.overview.rows()}
     assert counts(report) == {"doubtful": 1, "new": 2}
     assert len(set(numbers.values())) == 4
@@ -231,10 +232,10 @@ def test_a_number_that_another_member_holds_is_not_taken(app: Application, tmp_p
 
 def test_a_number_that_lost_its_leading_zeros_is_the_same(app: Application, tmp_path: Path) -> None:
     rows = (("Numéro d'adhérent", "Société"), ("0146", "Les Roseaux"), ("0147", "Les Frênes"))
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", rows))
 
     rows = (("Numéro d'adhérent", "Société"), ("146", "Les Roseaux"), ("147", "Les Saules"), ("00147", "Les Aulnes"))
-    report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
+    report = member_imports.import_file(app, csv_file(tmp_path / "b.csv", rows))
     assert counts(report) == {"unchanged": 1, "doubtful": 2}
     numbers = {row.name: row.number for row in app.overview.rows()}
     assert (numbers["Les Roseaux"], numbers["Les Frênes"]) == ("0146", "0147")
@@ -242,39 +243,39 @@ def test_a_number_that_lost_its_leading_zeros_is_the_same(app: Application, tmp_
 
     # The same holds between two new lines of one file.
     fresh = (("Numéro d'adhérent", "Société"), ("0200", "Les Ormes"), ("200", "Les Charmes"))
-    report = app.imports.import_file(csv_file(tmp_path / "c.csv", fresh))
+    report = member_imports.import_file(app, csv_file(tmp_path / "c.csv", fresh))
     assert report.to_create == 2
     assert "200" in report.lines[1].warnings[0]
 
 
 def test_a_doubtful_line_is_created_merged_or_left_out(app: Application, tmp_path: Path) -> None:
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", ROWS))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", ROWS))
     rows = (("Société", "CP", "Ville", "Courriel"), ("Menuiserie Oceanne", "17000", "Rochelle", "m@oceane.fr"))
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", rows))
 
     # By default the line creates a member, and names its likely duplicate.
-    line = app.imports.preview(source).lines[0]
+    line = member_imports.preview(app, source).lines[0]
     assert (line.status, line.choice) == (LineStatus.DOUBTFUL, MemberImportAction.CREATE)
     assert line.duplicate is not None
     assert line.duplicate.name == "Menuiserie Océane"
 
-    skipped = app.imports.preview(source, choices={2: MemberImportAction.SKIP})
+    skipped = member_imports.preview(app, source, choices={2: MemberImportAction.SKIP})
     assert (skipped.to_create, skipped.to_change) == (0, 0)
 
-    app.imports.run(ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE}))
+    member_imports.run(app, ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE}))
     assert len(names(app)) == 3
     assert any(row.email == "m@oceane.fr" for row in app.overview.rows())
 
 
 def test_an_edit_made_after_the_preview_is_taken_into_account_by_the_import(app: Application, tmp_path: Path) -> None:
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", ROWS))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", ROWS))
     rows = (HEADERS, ("Menuiserie Océane", "17000", "La Rochelle", "neuf@menuiserie.fr", "12345678200010", "", ""))
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", rows))
-    assert app.imports.preview(source).to_change == 1
+    assert member_imports.preview(app, source).to_change == 1
 
     detail = app.members.member(_find_party_id(app, "Menuiserie Océane"))
     app.members.edit_member(EditMember(party_id=detail.id, version=detail.version, email="neuf@menuiserie.fr"))
-    assert app.imports.run(ImportMembers(source=source, mapping=source.mapping)).to_change == 0
+    assert member_imports.run(app, ImportMembers(source=source, mapping=source.mapping)).to_change == 0
 
 
 def test_categories_colleges_and_groups_are_found_or_made(app: Application, tmp_path: Path) -> None:
@@ -285,7 +286,7 @@ def test_categories_colleges_and_groups_are_found_or_made(app: Application, tmp_
     )
 
     create_association(app)
-    assert_undoable(app, lambda: app.imports.import_file(csv_file(tmp_path / "liste.csv", rows)))
+    assert_undoable(app, lambda: member_imports.import_file(app, csv_file(tmp_path / "liste.csv", rows)))
     assert [row.name for row in app.members.categories()] == ["Entreprises"]
     assert [row.name for row in app.members.colleges()] == ["Fondateurs"]
     assert app.members.member(_find_party_id(app, "Filiale")).parent == "Maison mère"
@@ -294,7 +295,7 @@ def test_categories_colleges_and_groups_are_found_or_made(app: Application, tmp_
 def test_contacts_are_added_and_changed_by_their_name(app: Application, tmp_path: Path) -> None:
     headers = ("Société", "Nom", "Prénom", "Fonction", "E-mail du contact")
     first = csv_file(tmp_path / "a.csv", (headers, ("Tonnelier", "Aubert", "Claire", "Gérante", "claire@tonnelier.fr")))
-    create_association(app).imports.import_file(first)
+    member_imports.import_file(create_association(app), first)
 
     later = csv_file(
         tmp_path / "b.csv",
@@ -304,12 +305,12 @@ def test_contacts_are_added_and_changed_by_their_name(app: Application, tmp_path
         ),
     )
 
-    assert_undoable(app, lambda: app.imports.import_file(later))
+    assert_undoable(app, lambda: member_imports.import_file(app, later))
     party = _find_party_id(app, "Tonnelier")
     assert [contact.function for contact in app.members.member(party).contacts] == ["Présidente"]
 
     other = csv_file(tmp_path / "c.csv", (headers, ("Tonnelier", "Roux", "Max", "", "")))
-    assert_undoable(app, lambda: app.imports.import_file(other))
+    assert_undoable(app, lambda: member_imports.import_file(app, other))
     assert {contact.name for contact in app.members.member(party).contacts} == {"Claire Aubert", "Max Roux"}
 
 
@@ -333,41 +334,41 @@ def test_changed_roles_and_start_dates_of_contacts_are_imported(app: Application
         return ("Tonnelier", "Actif", "", "Claire", "Aubert", first, "01/02/2020", "Max", "Roux", second, since)
 
     rows = (EXPORT_HEADERS, line("Titulaire", "Suppléant", "01/02/2020"))
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", rows))
     later = csv_file(tmp_path / "b.csv", (EXPORT_HEADERS, line("Suppléant", "Titulaire, Facturation", "01/03/2021")))
 
-    assert len(app.imports.import_file(later, dry_run=True).lines[0].differences) == 3
+    assert len(member_imports.import_file(app, later, dry_run=True).lines[0].differences) == 3
 
-    assert_undoable(app, lambda: app.imports.import_file(later))
+    assert_undoable(app, lambda: member_imports.import_file(app, later))
     contacts = {contact.name: contact for contact in app.members.member(_find_party_id(app, "Tonnelier")).contacts}
     assert contacts["Claire Aubert"].roles == (ContactRoleKind.ALTERNATE,)
     assert contacts["Max Roux"].roles == (ContactRoleKind.REPRESENTATIVE, ContactRoleKind.INVOICING)
     assert contacts["Max Roux"].since == date(2021, 3, 1)
-    assert counts(app.imports.import_file(later)) == {"unchanged": 1}
+    assert counts(member_imports.import_file(app, later)) == {"unchanged": 1}
 
 
 def test_two_representatives_on_one_line_change_no_role_and_give_a_warning(app: Application, tmp_path: Path) -> None:
     line = ("Tonnelier", "", "", "Claire", "Aubert", "Titulaire", "", "Max", "Roux", "Suppléant", "")
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", (EXPORT_HEADERS, line)))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", (EXPORT_HEADERS, line)))
     both = csv_file(tmp_path / "b.csv", (EXPORT_HEADERS, (*line[:9], "Titulaire", "")))
-    report = app.imports.import_file(both)
+    report = member_imports.import_file(app, both)
     assert counts(report) == {"unchanged": 1}
     assert report.warnings == 1
 
 
 def test_a_departure_date_that_is_not_applied_gives_a_warning(app: Application, tmp_path: Path) -> None:
     rows = (EXPORT_HEADERS, ("Tonnelier", "Actif", *[""] * 9))
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", rows))
 
     # The member is still active.
     rows = (EXPORT_HEADERS, ("Tonnelier", "Actif", "31/12/2025", *[""] * 8))
-    report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
+    report = member_imports.import_file(app, csv_file(tmp_path / "b.csv", rows))
     assert counts(report) == {"unchanged": 1}
     assert "31/12/2025" in report.lines[0].warnings[0]
 
     # The member resigns, on a day before the first import.
     rows = (EXPORT_HEADERS, ("Tonnelier", "Démissionnaire", "31/12/2025", *[""] * 8))
-    report = app.imports.import_file(csv_file(tmp_path / "c.csv", rows))
+    report = member_imports.import_file(app, csv_file(tmp_path / "c.csv", rows))
     assert counts(report) == {"changed": 1}
     assert report.warnings == 1
     assert "31/12/2025" in report.lines[0].warnings[0], "a departure cannot precede the last recorded state"
@@ -393,18 +394,18 @@ def _count_import_statements(app: Application, path: Path) -> int:
 
     event.listen(app.store.engine, "before_cursor_execute", count)
     try:
-        app.imports.import_file(path)
+        member_imports.import_file(app, path)
     finally:
         event.remove(app.store.engine, "before_cursor_execute", count)
     return len(statements)
 
 
 def test_members_typed_by_hand_are_recognised(app: Application, tmp_path: Path) -> None:
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", (("Société",), ("Les Roseaux",))))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", (("Société",), ("Les Roseaux",))))
     category = app.members.categories()[0].id
     app.members.add_member(AddMember(name="Les Saules", category_id=category, siret="12345678200010"))
     rows = (("Société", "SIRET"), ("LES SAULES", "123 456 782 00010"))
-    assert counts(app.imports.import_file(csv_file(tmp_path / "b.csv", rows))) == {"unchanged": 1}
+    assert counts(member_imports.import_file(app, csv_file(tmp_path / "b.csv", rows))) == {"unchanged": 1}
 
 
 def test_a_profession_goes_to_the_person_or_the_contact_and_otherwise_to_a_custom_field(
@@ -417,7 +418,7 @@ def test_a_profession_goes_to_the_person_or_the_contact_and_otherwise_to_a_custo
         "utf-8",
     )
 
-    create_association(app).imports.import_file(file)
+    member_imports.import_file(create_association(app), file)
     rows = {row.name: app.members.member(row.id) for row in app.overview.rows()}
     (contact,) = rows["Brume"].contacts
     assert (contact.profession, contact.function) == ("Architecte", "Architecte")
@@ -430,11 +431,11 @@ def test_a_number_given_twice_never_blocks_the_next_list(app: Application, tmp_p
     create_association(app)
     lines = [("Numéro", "Nom", "Prénom", "E-mail", "Ville")]
     lines += [("A1", "Aubert", "Alice", "alice@example.org", ""), ("A1", "Berger", "Bruno", "bruno@example.org", "")]
-    app.imports.import_file(csv_file(tmp_path / "a.csv", lines))
+    member_imports.import_file(app, csv_file(tmp_path / "a.csv", lines))
     numbers = {row.name: row.number for row in app.overview.rows()}
 
     again = [lines[0], *((*line[:4], "Cognac") for line in lines[1:])]
-    report = app.imports.import_file(csv_file(tmp_path / "b.csv", again))
+    report = member_imports.import_file(app, csv_file(tmp_path / "b.csv", again))
     assert report.to_change == 2
     assert "conserve son numéro" in " ".join(warning for line in report.lines for warning in line.warnings)
     assert {row.name: row.number for row in app.overview.rows()} == numbers

@@ -7,6 +7,7 @@ from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportReport
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES, LETTER_RECIPIENT_ROLES
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import create_association
 
 DIRECTOR = "anne.aubert@altosoft.example"
@@ -21,7 +22,7 @@ def _association(app: Application) -> None:
 def import_line(app: Application, cells: str, headers: str = "Email facturation") -> ImportReport:
     text = f"Raison sociale;Prénom contact;Nom contact;Email;{headers}\nAltosoft;Anne;Aubert;{DIRECTOR};{cells}\n"
     source = app.imports.read_source(text.encode())
-    return app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+    return member_imports.run(app, ImportMembers(source=source, mapping=source.mapping))
 
 
 def load_recipients(app: Application) -> list[str]:
@@ -97,5 +98,5 @@ def test_a_renamed_company_is_suspected_from_the_address_of_its_contact(app: App
     import_line(app, "")
     text = f"Raison sociale;Prénom contact;Nom contact;Email\nZenith;Anne;Aubert;{DIRECTOR}\n"
     source = app.imports.read_source(text.encode())
-    (line,) = app.imports.run(ImportMembers(source=source, mapping=source.mapping)).lines
+    (line,) = member_imports.run(app, ImportMembers(source=source, mapping=source.mapping)).lines
     assert "Même e-mail" in repr(line)

@@ -10,6 +10,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.members.fields.cell_parsers import parse_headcount
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.services.import_files import csv_file
 
@@ -21,7 +22,7 @@ def test_headcount_is_read_as_spreadsheets_write_it() -> None:
 def test_spreadsheet_number_is_a_date_but_a_birthday_needs_its_year(app: Application, tmp_path: Path) -> None:
     create_club(app)
     rows = [("Nom", "Prénom", "Date de naissance"), ("Aubert", "Claire", "29469"), ("Benali", "Karim", "5 sept.")]
-    app.imports.import_file(csv_file(tmp_path / "list.csv", rows))
+    member_imports.import_file(app, csv_file(tmp_path / "list.csv", rows))
 
     assert [app.members.member(row.id).born_on for row in app.overview.rows()] == [date(1980, 9, 5), None]
 
@@ -44,7 +45,7 @@ def test_club_named_on_every_line_without_headers_is_not_the_family_name(app: Ap
 def test_list_with_an_endless_name_is_refused_with_the_limit(app: Application, tmp_path: Path) -> None:
     create_club(app)
     with pytest.raises(UserError, match=r"Ligne 2.*200"):
-        app.imports.import_file(csv_file(tmp_path / "list.csv", [("Nom", "Prénom"), ("A" * 201, "Claire")]))
+        member_imports.import_file(app, csv_file(tmp_path / "list.csv", [("Nom", "Prénom"), ("A" * 201, "Claire")]))
 
 
 def test_form_has_the_same_limit_for_a_name() -> None:

@@ -19,6 +19,7 @@ from secretariat.features.members.models import Party
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.extra_fields import ExtraKind, PaperValidity
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import CHOIR, JUDO, JUDO_RATES, WALKING, WALKING_RATES, write_workbook
 from tests.helpers.services.import_files import names
@@ -41,7 +42,9 @@ def _in_december(app: Application) -> None:
 def import_workbook(app: Application, tmp_path: Path, text: str, answers: ImportAnswers = NO_ANSWERS) -> ImportReport:
     path = tmp_path / f"liste{abs(hash(text))}.xlsx"
     columns = {title: role for title, role in COLUMN_ANSWERS.items() if f"|{title}|" in text}
-    return app.imports.import_file(path if path.exists() else write_workbook(path, text), columns, answers=answers)
+    return member_imports.import_file(
+        app, path if path.exists() else write_workbook(path, text), columns, answers=answers
+    )
 
 
 def load_paid(app: Application) -> dict[str, Decimal]:
@@ -224,7 +227,8 @@ def test_walking_list_counts_a_household_once_and_keeps_a_hamlet_apart(app: Appl
     }
 
     assert ["Soizic LE BRAS", "Yann LE BRAS"] in load_households(app)
-    assert any("Individuel" in note for note in report.notes)
+    assert report.default_rate_question is not None
+    assert (report.default_rate_question.count, report.default_rate_question.answer) == (1, "Individuel")
 
 
 def test_unknown_rate_stops_the_import_and_is_asked_only_once(app: Application, tmp_path: Path) -> None:
@@ -303,7 +307,7 @@ def test_contact_cards_are_persons_even_with_an_employer(app: Application, tmp_p
     path = tmp_path / "cartes.vcf"
     path.write_text(card.format("Eva") + card.format("Paul"))
 
-    app.imports.import_file(path, answers=NO_ANSWERS)
+    member_imports.import_file(app, path, answers=NO_ANSWERS)
     assert load_households(app) == [["Eva Roy", "Paul Roy"]]
 
 
@@ -312,7 +316,7 @@ def import_lone_minor(app: Application, tmp_path: Path) -> ImportReport:
     create_club(app)
     path = tmp_path / "liste.csv"
     path.write_text("Nom;Prénom;Date de naissance;Portable\nPetit;Emma;03/04/2016;639981006\n", encoding="utf-8")
-    return app.imports.import_file(path)
+    return member_imports.import_file(app, path)
 
 
 def test_a_phones_lost_leading_zero_is_restored(app: Application, tmp_path: Path) -> None:
@@ -331,7 +335,7 @@ def test_importing_the_programs_own_export_creates_no_family_field(app: Applicat
     before = load_households(app), load_guardians(app)
 
     app.overview.export_members(tmp_path / "export.xlsx")
-    assert not app.imports.import_file(tmp_path / "export.xlsx").new_fields
+    assert not member_imports.import_file(app, tmp_path / "export.xlsx").new_fields
     assert (load_households(app), load_guardians(app)) == before
 
 

@@ -18,6 +18,7 @@ from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import Channel, Purpose, State
 from secretariat.features.newsletter.audience import load_newsletter_audience
 from secretariat.formats.table_reader import read_table
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.services.duplicates_sample import merge
 
@@ -35,10 +36,10 @@ def _club(app: Application) -> None:
 def import_text(app: Application, folder: Path, text: str, answer: str = "", name: str = "liste.csv") -> ImportReport:
     """Import a list, giving the same answer to each of its questions."""
     (folder / name).write_text(text, encoding="utf-8")
-    preview = app.imports.import_file(folder / name, dry_run=True)
+    preview = member_imports.import_file(app, folder / name, dry_run=True)
     questions = preview.value_questions if answer else ()
     values = {question.key: answer for question in questions}
-    return app.imports.import_file(folder / name, answers=ImportAnswers(values=values, lowers_dues=True))
+    return member_imports.import_file(app, folder / name, answers=ImportAnswers(values=values, lowers_dues=True))
 
 
 def load_members(app: Application) -> dict[str, MemberDetail]:
@@ -268,5 +269,5 @@ def test_an_old_list_is_recognised_after_a_merge_and_changes_nothing(app: Applic
 def test_a_cancelled_application_status_is_asked_about(app: Application, tmp_path: Path) -> None:
     path = tmp_path / "liste.csv"
     path.write_text("Nom;Prénom;Etat de dossier\nRoy;Luc;Dossier finalisé\nCaron;Eve;Dossier annulé", encoding="utf-8")
-    preview = app.imports.import_file(path, dry_run=True)
+    preview = member_imports.import_file(app, path, dry_run=True)
     assert [question.value for question in preview.value_questions] == ["Dossier annulé"]

@@ -12,6 +12,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.rows import ImportReport, LineStatus, MemberImportAction
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.members import ContactRoleKind
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import Rows, counts, create_association, csv_file, names
 from tests.helpers.tables import assert_undoable
 
@@ -19,7 +20,7 @@ pytestmark = pytest.mark.release  # imports of whole files
 
 
 def _import(app: Application, path: Path, rows: Rows) -> ImportReport:
-    return app.imports.import_file(csv_file(path, rows))
+    return member_imports.import_file(app, csv_file(path, rows))
 
 
 def test_people_called_martin_with_different_first_names_or_towns_stay_separate(
@@ -268,13 +269,13 @@ def test_no_second_member_is_made_on_one_siret_unless_it_is_asked_for(app: Appli
     headers = ("Société", "SIRET", "Courriel")
     rows = (headers, ("Les Roseaux", "12345678200010", "a@marais.fr"), ("Les Joncs", "12345678200010", "b@marais.fr"))
     path = csv_file(tmp_path / "a.csv", rows)
-    report = create_association(app).imports.import_file(path)
+    report = member_imports.import_file(create_association(app), path)
     assert counts(report) == {"new": 1, "doubtful": 1}
     assert report.to_create == 1
 
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", [*rows, ("Les Saules", "", "")]))
-    assert app.imports.preview(source).to_create == 1
-    assert app.imports.preview(source, choices={3: MemberImportAction.CREATE}).to_create == 2
+    assert member_imports.preview(app, source).to_create == 1
+    assert member_imports.preview(app, source, choices={3: MemberImportAction.CREATE}).to_create == 2
 
 
 @pytest.mark.parametrize("name", ["Fontanel Claire", "Claire Fontanel", "Mme FONTANEL", "Fontanel C."])
@@ -311,13 +312,13 @@ def test_importing_the_same_list_again_keeps_corrections_made_since(app: Applica
     headers = ("Société", "Contact", "Tél.", "CP", "Ville")
     rows = (headers, ("Chez Lulu", "Petit Ana", "0549641010", "79200", "Parthenay"))
     path = csv_file(tmp_path / "a.csv", rows)
-    create_association(app).imports.import_file(path)
+    member_imports.import_file(create_association(app), path)
 
     lulu = app.members.member(app.overview.rows()[0].id)
     moved = {"name": "Au Bon Pain", "postcode": "17000", "city": "La Rochelle"}
     app.members.edit_member(EditMember(party_id=lulu.id, version=lulu.version, **moved))
 
-    assert counts(app.imports.import_file(path)) == {"unchanged": 1}
+    assert counts(member_imports.import_file(app, path)) == {"unchanged": 1}
     later = _import(app, tmp_path / "b.csv", (*rows, ("Les Saules", *[""] * 4)))
     assert counts(later) == {"new": 1, "unchanged": 1}
     assert names(app) == ["Au Bon Pain", "Les Saules"]
@@ -336,7 +337,7 @@ def test_an_abbreviated_name_is_doubtful_and_a_merge_keeps_the_full_one(app: App
 
     later = (("Société", "CP"), ("Écume Carto", "17000"), ("Garage du Pont", "16000"), ("Écume Carto Nord", "17000"))
     source = app.imports.read_source(csv_file(tmp_path / "b.csv", later))
-    report = app.imports.preview(source, choices={2: MemberImportAction.MERGE})
+    report = member_imports.preview(app, source, choices={2: MemberImportAction.MERGE})
     assert [line.status for line in report.lines] == [LineStatus.DOUBTFUL, LineStatus.NEW, LineStatus.NEW]
     assert report.lines[0].differences == [], "the whole name stays"
 
@@ -348,5 +349,5 @@ def test_a_list_without_postcodes_finds_duplicates_by_town(app: Application, tmp
         (("Société", "CP", "Ville"), ("Abeille & Fils", "86000", "Poitiers")),
     )
     second = csv_file(tmp_path / "b.csv", (("Société", "Ville"), ("ABEILLE ET FILS", "Poitiers")))
-    (line,) = app.imports.import_file(second, dry_run=True).lines
+    (line,) = member_imports.import_file(app, second, dry_run=True).lines
     assert line.duplicate is not None

@@ -13,6 +13,7 @@ from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.households import load_household_ids
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.dues_sheets import format_dues
 
@@ -33,7 +34,7 @@ def _club(app: Application) -> None:
 def import_lines(app: Application, *lines: str, headers: str = HEADERS, unticked: int = 0) -> ImportReport:
     source = app.imports.read_source("\n".join((headers, *lines)).encode())
     answers = ImportAnswers(proposals={f"family:{unticked}": False})
-    return app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
+    return member_imports.run(app, ImportMembers(source=source, mapping=source.mapping, answers=answers))
 
 
 def load_families(app: Application) -> list[str]:

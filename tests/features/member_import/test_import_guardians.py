@@ -13,6 +13,7 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.households import load_guardian_ids
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 
@@ -45,8 +46,8 @@ def import_list(
 ) -> ImportReport:
     path = folder / "liste.csv"
     path.write_text(text, encoding="utf-8")
-    return app.imports.import_file(
-        path, answers=ImportAnswers(accepts_all=accepts_all, proposals=ticks or {}, lowers_dues=True)
+    return member_imports.import_file(
+        app, path, answers=ImportAnswers(accepts_all=accepts_all, proposals=ticks or {}, lowers_dues=True)
     )
 
 

@@ -13,11 +13,12 @@ from secretariat.features.member_import.errors import NotMemberListError
 from secretariat.features.member_import.rows import ImportReport
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import PartyKind
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import Rows, counts, create_association, csv_file, names
 
 
 def _import_rows(app: Application, folder: Path, *rows: tuple[str, ...]) -> ImportReport:
-    return create_association(app).imports.import_file(csv_file(folder / "liste.csv", rows))
+    return member_imports.import_file(create_association(app), csv_file(folder / "liste.csv", rows))
 
 
 def _load_member(app: Application, name: str) -> MemberDetail:
@@ -127,7 +128,7 @@ def test_a_second_line_with_the_same_name_and_another_email_is_doubtful(app: App
     headers = ("Nom", "Prénom", "E-mail")
     _import_rows(app, tmp_path, headers, ("Martin", "Anne", "anne.martin@example.org"))
     rows = (headers, ("MARTIN", "Anne", "anne.martin@example.org"), ("Martin", "Anne", "autre@example.org"))
-    report = app.imports.import_file(csv_file(tmp_path / "deux.csv", rows), dry_run=True)
+    report = member_imports.import_file(app, csv_file(tmp_path / "deux.csv", rows), dry_run=True)
     assert counts(report) == {"unchanged": 1, "doubtful": 1}
 
 
@@ -172,14 +173,14 @@ def test_a_merged_cell_applies_to_each_of_its_lines(app: Application, tmp_path: 
     book, worksheet = _build_workbook(tmp_path / "liste.xlsx", LIST)
     worksheet.merge_range("A2:A3", LIST[1][0])
     book.close()
-    create_association(app).imports.import_file(tmp_path / "liste.xlsx")
+    member_imports.import_file(create_association(app), tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel", "Menuiserie Fayolle"]
     assert len(_load_member(app, "Menuiserie Fayolle").contacts) == 2
 
 
 def test_of_several_sheets_the_one_with_the_members_is_read(app: Application, tmp_path: Path) -> None:
     _build_workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[3]), readme=True)[0].close()
-    report = create_association(app).imports.import_file(tmp_path / "liste.xlsx")
+    report = member_imports.import_file(create_association(app), tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel"]
     assert "Lisez-moi" in " ".join(report.notes)
 
@@ -188,7 +189,7 @@ def test_hidden_rows_are_left_out_with_a_note(app: Application, tmp_path: Path) 
     book, worksheet = _build_workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[1], LIST[3]))
     worksheet.set_row(1, None, None, {"hidden": True})
     book.close()
-    report = create_association(app).imports.import_file(tmp_path / "liste.xlsx")
+    report = member_imports.import_file(create_association(app), tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel"]
     assert report.notes[0].startswith("1 ligne")
 
@@ -207,7 +208,7 @@ def test_a_row_named_by_an_uncalculated_formula_creates_no_member(app: Applicati
     worksheet.write_formula(1, 0, "=Z1")
     worksheet.write_row(1, 1, ("", "", "jean@example.org"))
     book.close()
-    create_association(app).imports.import_file(tmp_path / "liste.xlsx")
+    member_imports.import_file(create_association(app), tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel"]
 
 
@@ -236,7 +237,7 @@ def test_a_group_column_that_names_no_member_becomes_a_custom_field(app: Applica
     rows = (("Nom", "Groupe", "Ville"), ("Aubert SARL", "Commission export", "Cognac"), ("Berger SAS", "Bureau", ""))
     assert not _import_rows(app, tmp_path, *rows).notes
     assert list(_load_member(app, "Berger SAS").extra.values()) == ["Bureau"]
-    again = app.imports.import_file(csv_file(tmp_path / "encore.csv", rows))
+    again = member_imports.import_file(app, csv_file(tmp_path / "encore.csv", rows))
     assert again.to_change == 0
 
 
@@ -356,7 +357,7 @@ def test_a_hand_made_workbook_is_imported_without_a_doubtful_line(app: Applicati
     worksheet.merge_range("A7:A8", "Tannerie du Port")
     book.close()
 
-    report = create_association(app).imports.import_file(tmp_path / "Adhérents 2026.xlsx")
+    report = member_imports.import_file(create_association(app), tmp_path / "Adhérents 2026.xlsx")
     assert report.doubtful == 0
     assert names(app) == ["Librairie du Quai", "Tannerie du Port", "Verrerie Noël"]
 
@@ -433,7 +434,7 @@ def test_a_later_sheet_with_a_few_more_headers_is_not_preferred_to_the_first(app
     other.write_row(0, 0, ("Raison sociale", "Nom", "Prénom", "Mail", "Ville", "Code postal"))
     other.write_row(1, 0, ("Parti", "Petit", "Anne", "anne@example.org", "Niort", "79000"))
     book.close()
-    create_association(app).imports.import_file(tmp_path / "liste.xlsx")
+    member_imports.import_file(create_association(app), tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel"]
 
 

@@ -10,6 +10,7 @@ from sqlalchemy import update
 from secretariat.application import Application
 from secretariat.features.members.models import ImportMapping
 from secretariat.features.members.rules.members import State
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import Rows, counts, create_association, csv_file
 
 DOLIBARR = (
@@ -27,7 +28,7 @@ def _load_joining_date(app: Application, name: str = "Claire Aubert") -> date | 
 
 
 def _import(app: Application, folder: Path, rows: Rows, name: str = "liste.csv") -> dict[str, int]:
-    return counts(app.imports.import_file(csv_file(folder / name, rows)))
+    return counts(member_imports.import_file(app, csv_file(folder / name, rows)))
 
 
 def test_an_end_of_paid_period_column_makes_nobody_leave(app: Application, tmp_path: Path) -> None:
@@ -45,7 +46,7 @@ def test_an_end_of_paid_period_column_makes_nobody_leave(app: Application, tmp_p
 def test_a_remembered_mapping_of_the_end_of_paid_period_to_the_leaving_date_is_corrected(
     app: Application, tmp_path: Path
 ) -> None:
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", DOLIBARR))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", DOLIBARR))
     with app.store.write() as unit:
         unit.session.execute(update(ImportMapping).values(fields={"keys": ["last_name", "first_name", "left_on"]}))
 
@@ -57,8 +58,8 @@ def test_a_leaving_date_without_a_state_column_only_gives_a_warning(app: Applica
     create_association(app)
     _import(app, tmp_path, (("Société", "Ville"), ("Les Saules", "Niort")))
 
-    report = app.imports.import_file(
-        csv_file(tmp_path / "b.csv", (("Société", "Date de sortie"), ("Les Saules", "31/12/2020")))
+    report = member_imports.import_file(
+        app, csv_file(tmp_path / "b.csv", (("Société", "Date de sortie"), ("Les Saules", "31/12/2020")))
     )
     assert counts(report) == {"unchanged": 1}
     assert "31/12/2020" in report.lines[0].warnings[0]
@@ -94,7 +95,7 @@ def test_a_different_joining_date_gives_a_warning_and_is_not_applied(app: Applic
     _import(app, tmp_path, (("Société", "Date d'adhésion"), ("Les Saules", "01/03/2018")), "a.csv")
 
     later = csv_file(tmp_path / "b.csv", (("Société", "Date d'adhésion"), ("Les Saules", "01/03/2026")))
-    report = app.imports.import_file(later)
+    report = member_imports.import_file(app, later)
     assert counts(report) == {"unchanged": 1}
     assert "01/03/2018" in report.lines[0].warnings[0]
     assert "01/03/2026" in report.lines[0].warnings[0]

@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import (
     Rows,
     counts,
@@ -38,7 +39,9 @@ def _load_member(app: Application, name: str) -> MemberDetail:
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252", "utf-16"])
 def test_a_file_in_any_encoding_keeps_its_accents(app: Application, tmp_path: Path, encoding: str) -> None:
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", USUAL, encoding=encoding))
+    report = member_imports.import_file(
+        create_association(app), csv_file(tmp_path / "liste.csv", USUAL, encoding=encoding)
+    )
     assert counts(report) == {"new": 3}
     assert names(app) == ["Écurie du Château", "Garage de l'Étoile", "Menuiserie Océane"]
 
@@ -48,7 +51,7 @@ def test_a_workbook_of_any_format_gives_its_members(
     app: Application, tmp_path: Path, write: Callable[[Path, Rows], Path]
 ) -> None:
     suffix = {xlsx_file: ".xlsx", ods_file: ".ods", spreadsheetml_file: ".xls"}[write]
-    report = create_association(app).imports.import_file(write(tmp_path / f"liste{suffix}", USUAL))
+    report = member_imports.import_file(create_association(app), write(tmp_path / f"liste{suffix}", USUAL))
     assert counts(report) == {"new": 3}
 
     detail = _load_member(app, "Menuiserie Océane")
@@ -67,8 +70,8 @@ def test_a_year_alone_in_a_date_column_becomes_the_first_or_last_day_of_that_yea
         ("Les Ajoncs", "17000", "La Rochelle", "2004", "2019", "", "", ""),
     ]
 
-    report = create_association(app).imports.import_file(
-        write(tmp_path / f"liste{'.csv' if write is csv_file else '.xlsx'}", rows)
+    report = member_imports.import_file(
+        create_association(app), write(tmp_path / f"liste{'.csv' if write is csv_file else '.xlsx'}", rows)
     )
     assert counts(report) == {"new": 2}
 
@@ -112,7 +115,7 @@ def test_a_year_alone_in_a_date_column_becomes_the_first_or_last_day_of_that_yea
 )
 def test_a_line_of_totals_or_a_title_is_not_a_member(app: Application, tmp_path: Path, total: str) -> None:
     path = csv_file(tmp_path / "liste.csv", [*USUAL, (total, "", "", "", "16", "", "")])
-    report = create_association(app).imports.import_file(path)
+    report = member_imports.import_file(create_association(app), path)
     assert counts(report) == {"new": 3, "refused": 1}
     assert total.strip(" :").split(":")[0].strip() in report.lines[3].reasons[0]
 
@@ -128,7 +131,7 @@ def test_a_company_called_total_is_a_member(app: Application, tmp_path: Path) ->
         "42",
     )
     rows = (*USUAL, ("Total", "92400", "Courbevoie", "", "40", "", ""), *((name, *[""] * 6) for name in company_names))
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     assert counts(report) == {"new": 4 + len(company_names)}
 
 
@@ -136,7 +139,7 @@ def test_lines_above_the_headers_and_empty_lines_below_are_passed_over(app: Appl
     path = csv_file(
         tmp_path / "liste.csv", [*USUAL, *([""] * 7 for _line in range(20))], above="Liste des adhérents\r\n\r\n"
     )
-    report = create_association(app).imports.import_file(path)
+    report = member_imports.import_file(create_association(app), path)
     assert counts(report) == {"new": 3}
     assert [line.line for line in report.lines] == [4, 5, 6]
 
@@ -148,7 +151,7 @@ def test_a_file_without_headers_is_mapped_from_its_content(app: Application, tmp
         ("Les Jardins d'Ana", "8 chemin Vert", "1000", "Bourg-en-Bresse", "ana@jardins.fr", "04 74 00 00 03"),
     )
 
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     assert counts(report) == {"new": 3}
     detail = _load_member(app, "Les Jardins d'Ana")
     assert (detail.street, detail.postcode, detail.city) == ("8 chemin Vert", "01000", "Bourg-en-Bresse")
@@ -157,7 +160,7 @@ def test_a_file_without_headers_is_mapped_from_its_content(app: Application, tmp
 
 def test_four_digit_postcodes_get_their_zero_back_silently_if_the_town_agrees(app: Application, tmp_path: Path) -> None:
     rows = (("Société", "CP", "Ville"), ("Les Jardins d'Ana", "1000", "Bourg-en-Bresse"))
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     assert _load_member(app, "Les Jardins d'Ana").postcode == "01000"
     assert report.warnings == 0
 
@@ -165,7 +168,7 @@ def test_four_digit_postcodes_get_their_zero_back_silently_if_the_town_agrees(ap
 @pytest.mark.parametrize("city", ["Niort", ""])
 def test_a_completed_postcode_is_to_check_if_no_town_confirms_it(app: Application, tmp_path: Path, city: str) -> None:
     rows = (("Société", "CP", "Ville"), ("Les Jardins d'Ana", "1000", city))
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     assert _load_member(app, "Les Jardins d'Ana").postcode == "01000"
     assert report.warnings == 1
     assert "01000" in report.lines[0].warnings[0]
@@ -177,7 +180,9 @@ def test_galette_members_are_persons_or_the_contacts_of_their_company(app: Appli
         ("Martin", "Paul", "1 rue Haute", "16000", "Angoulême", "0545000001", "paul@martin.fr", ""),
         ("Aubert", "Claire", "2 rue Basse", "16 100", "Cognac", "+33 5 45 00 00 02", "claire@tonnel.fr", "Tonnelier"),
     )
-    assert counts(create_association(app).imports.import_file(csv_file(tmp_path / "galette.csv", rows))) == {"new": 2}
+    assert counts(member_imports.import_file(create_association(app), csv_file(tmp_path / "galette.csv", rows))) == {
+        "new": 2
+    }
 
     person = _load_member(app, "Paul Martin")
     assert person.kind is PartyKind.PERSON
@@ -196,7 +201,7 @@ def test_paheko_members_keep_their_number(app: Application, tmp_path: Path) -> N
         ("12", "Les Roseaux", "1 rue Haute", "16000", "Angoulême", "roseaux@marais.fr", "0545000001", "2022-09-01"),
     )
 
-    create_association(app).imports.import_file(csv_file(tmp_path / "paheko.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "paheko.csv", rows))
     membership = _load_member(app, "Les Roseaux").membership
     assert membership is not None
     assert (membership.number, membership.joined_on) == ("12", date(2022, 9, 1))
@@ -270,7 +275,7 @@ def test_helloasso_subscriptions_name_the_member_not_the_payer(app: Application,
         ),
     )
 
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "helloasso.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "helloasso.csv", rows))
     assert counts(report) == {"new": 1, "refused": 1}
 
     member = _load_member(app, "Léa Petit")
@@ -325,7 +330,7 @@ def test_outlook_contacts_keep_both_columns_called_nom(app: Application, tmp_pat
     )
 
     path = csv_file(tmp_path / "contacts.csv", rows, encoding="iso-8859-15", delimiter=",")
-    create_association(app).imports.import_file(path)
+    member_imports.import_file(create_association(app), path)
 
     contact = _load_member(app, "Tonnelier SA").contacts[0]
     assert (contact.civility, contact.first_name, contact.last_name) == ("Mme", "Claire", "Aubert")
@@ -364,7 +369,7 @@ def test_google_contacts_with_two_addresses_in_a_cell_give_a_first_and_a_second_
         ),
     )
 
-    create_association(app).imports.import_file(csv_file(tmp_path / "google.csv", rows, delimiter=","))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "google.csv", rows, delimiter=","))
     member = _load_member(app, "Ana Faure")
     assert member.email == "ana@faure.fr"
     assert member.extra["second_email"] == "ana@exemple.fr"
@@ -410,7 +415,7 @@ def test_the_national_register_of_associations_gives_the_name_and_address(app: A
         ),
     )
 
-    create_association(app).imports.import_file(csv_file(tmp_path / "rna.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "rna.csv", rows))
     member = _load_member(app, "LES AMIS DE LA TOUVRE")
     assert (member.street, member.postcode, member.short_name) == ("5 B RUE HAUTE", "16600", "LAT")
     assert (member.founded_on, member.website) == (None, "www.touvre.fr")
@@ -437,7 +442,7 @@ def test_sirene_rows_are_named_by_their_trade_name_and_their_size_class_is_not_a
         ("404833048", "00022", "NN", "", "", "", "75009", "PARIS", "", "", ""),
     )
 
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "sirene.csv", rows))
+    report = member_imports.import_file(create_association(app), csv_file(tmp_path / "sirene.csv", rows))
     assert counts(report) == {"new": 2}
 
     member = _load_member(app, "CHEZ ANA")
@@ -456,7 +461,7 @@ def test_contact_cards_of_one_organisation_become_its_contacts(app: Application,
         encoding="utf-8",
     )
 
-    assert counts(create_association(app).imports.import_file(path)) == {"new": 2}
+    assert counts(member_imports.import_file(create_association(app), path)) == {"new": 2}
     assert [contact.name for contact in _load_member(app, "Tonnelier").contacts] == ["Ana Faure", "Max Roux"]
 
 
@@ -466,7 +471,7 @@ def test_a_column_of_contacts_gives_civility_name_and_function(app: Application,
         ("Alpha", "M. Paul Martin", "Niort"),
         ("Bêta", "Mme Marie DUPONT, gérante", "Niort"),
     )
-    create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     contacts = [_load_member(app, name).contacts[0] for name in ("Alpha", "Bêta")]
     assert [(contact.civility, contact.first_name, contact.last_name, contact.function) for contact in contacts] == [
         ("M.", "Paul", "Martin", ""),
@@ -481,7 +486,7 @@ def test_two_columns_called_nom_make_a_company_and_its_contact(app: Application,
         ("Alpha", "16000", "Angoulême", "Dupont", "Marie", "m@a.fr"),
         ("Beta", "17000", "La Rochelle", "Petit", "Paul", "p@a.fr"),
     )
-    create_association(app).imports.import_file(xlsx_file(tmp_path / "liste.xlsx", rows))
+    member_imports.import_file(create_association(app), xlsx_file(tmp_path / "liste.xlsx", rows))
     member = _load_member(app, "Alpha")
     assert member.kind == PartyKind.ORGANISATION
     assert [contact.name for contact in member.contacts] == ["Marie Dupont"]
@@ -492,7 +497,9 @@ def test_the_report_names_the_columns_that_are_not_imported(app: Application, tm
         ("Société", "Langue", "Vide", "Photo", "CP", "Photo", "Cotisation 2026"),
         ("Alpha", "fr_FR", "", "a.png", "16000", "b.png", "300"),
     )
-    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows), {"7": "payment"})
+    report = member_imports.import_file(
+        create_association(app), csv_file(tmp_path / "liste.csv", rows), {"7": "payment"}
+    )
 
     assert [(amount.line, amount.amount) for amount in report.left_out] == [(2, 300)]
     (note,) = report.notes
@@ -512,17 +519,19 @@ def test_states_of_former_members_end_their_membership(app: Application, tmp_pat
         ("Les Frênes", "Actif", "01/01/2020", ""),
     )
 
-    create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     states = {row.name: row.state for row in app.overview.rows()}
     assert states == {"Les Roseaux": State.STRUCK_OFF, "Les Saules": State.RESIGNED, "Les Frênes": State.ACTIVE}
 
 
 def test_the_members_of_a_column_nom_et_prenom_are_people(app: Application, tmp_path: Path) -> None:
     rows = (("Numéro de membre", "Nom & prénom", "Adresse E-Mail"), ("12", "Aubert Claire", "claire@example.org"))
-    assert counts(create_association(app).imports.import_file(csv_file(tmp_path / "paheko.csv", rows))) == {"new": 1}
+    assert counts(member_imports.import_file(create_association(app), csv_file(tmp_path / "paheko.csv", rows))) == {
+        "new": 1
+    }
 
     rows = (("Adhérent", "E-mail"), ("Mme Léa CARON", "lea@example.org"))
-    assert counts(app.imports.import_file(csv_file(tmp_path / "liste.csv", rows))) == {"new": 1}
+    assert counts(member_imports.import_file(app, csv_file(tmp_path / "liste.csv", rows))) == {"new": 1}
 
     people = [app.members.member(row.id) for row in app.overview.rows()]
     assert [(person.kind, person.civility, person.first_name, person.last_name) for person in people] == [
@@ -533,7 +542,7 @@ def test_the_members_of_a_column_nom_et_prenom_are_people(app: Application, tmp_
 
 def test_a_column_nom_et_prenom_beside_an_organisation_names_its_contact(app: Application, tmp_path: Path) -> None:
     rows = (("Société", "Nom et prénom"), ("Tonnelier", "Aubert Claire"))
-    create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     assert [contact.name for contact in _load_member(app, "Tonnelier").contacts] == ["Claire Aubert"]
 
 
@@ -546,7 +555,7 @@ def test_two_digit_years_are_read_in_the_past_and_future_dates_go_to_the_notes(
         ("Deux", "B", "05/06/2041", "01/09/2037"),
     )
 
-    create_association(app).imports.import_file(csv_file(tmp_path / "nés.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "nés.csv", rows))
     two_digit_years = _load_member(app, "A Un")
     future_dates = _load_member(app, "B Deux")
     assert two_digit_years.born_on == date(1941, 6, 5)
@@ -572,7 +581,7 @@ def test_a_departement_is_derived_only_from_a_postcode_of_france_or_its_territor
         ("Marais", "16000", "Angoulême", ""),
     )
 
-    create_association(app).imports.import_file(csv_file(tmp_path / "pays.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "pays.csv", rows))
     locations = {row.name: (row.departement, row.country) for row in map(app.members.member, range(1, 6))}
     assert locations == {
         "Acme Inc": ("", "US"),
@@ -597,7 +606,7 @@ def test_a_vcard_gives_phones_and_birth_date_and_its_other_values_go_to_the_note
         "EMAIL:claire@example.org\nEMAIL:claire.perso@example.net\nBDAY:1975-04-12\nCATEGORIES:Bureau\nEND:VCARD\n"
     )
 
-    create_association(app).imports.import_file(file)
+    member_imports.import_file(create_association(app), file)
     claire = _load_member(app, "Claire Aubert")
     assert (claire.phone, claire.mobile, claire.born_on) == ("+33545123456", "+33612345678", date(1975, 4, 12))
     for value in ("05 45 12 34 57 (fax)", "05 45 00 00 01", "claire.perso@example.net", "Bureau"):
@@ -613,7 +622,7 @@ def test_the_phone_of_an_unnamed_contact_is_validated_and_goes_to_the_organisati
         ("Mairie de Jarnac", "", "à demander"),
     )
 
-    create_association(app).imports.import_file(csv_file(tmp_path / "mairies.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "mairies.csv", rows))
     assert _load_member(app, "Mairie de Cognac").phone == "+33545365536"
     jarnac = _load_member(app, "Mairie de Jarnac")
     assert jarnac.phone == ""
@@ -622,7 +631,7 @@ def test_the_phone_of_an_unnamed_contact_is_validated_and_goes_to_the_organisati
 
 def test_a_cedex_in_the_postcode_cell_moves_after_the_town(app: Application, tmp_path: Path) -> None:
     rows = (("Raison sociale", "Adresse", "Code postal", "Ville"), ("Alpha", "12 rue X", "79027 CEDEX 9", "Niort"))
-    create_association(app).imports.import_file(csv_file(tmp_path / "cedex.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "cedex.csv", rows))
     alpha = _load_member(app, "Alpha")
     assert (alpha.postcode, alpha.city, alpha.departement) == ("79027", "Niort CEDEX 9", "79")
 
@@ -636,14 +645,14 @@ def test_town_names_take_the_official_spelling_of_their_commune(app: Application
         ("Quatre", "79000", "Souché"),
     )
 
-    create_association(app).imports.import_file(csv_file(tmp_path / "villes.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "villes.csv", rows))
     towns = {row.name: row.city for row in app.overview.rows()}
     assert towns == {"Un": "Niort", "Deux": "Saint-Benoît", "Trois": "NIORT CEDEX", "Quatre": "Souché"}
 
 
 def test_a_whole_address_beside_its_town_gives_the_postcode(app: Application, tmp_path: Path) -> None:
     rows = (("Nom", "Adresse", "Ville"), ("Tannerie du Port", "12 rue des Tanneurs 16000 Angoulême", "Angoulême"))
-    create_association(app).imports.import_file(csv_file(tmp_path / "adresse.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "adresse.csv", rows))
     tannery = _load_member(app, "Tannerie du Port")
     assert (tannery.street, tannery.postcode, tannery.city) == ("12 rue des Tanneurs", "16000", "Angoulême")
 
@@ -663,7 +672,7 @@ def test_a_phone_number_is_extracted_from_a_cell_with_other_text(
     app: Application, tmp_path: Path, header: str, cell: str, phone: str, mobile: str, noted: str
 ) -> None:
     rows = (("Société", "Contact", header), ("Les Pins", "Anne Simon", cell))
-    create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "liste.csv", rows))
     pines = _load_member(app, "Les Pins")
     phone_owner = pines if header == "Tél." else pines.contacts[0]
     assert phone_owner.phone == phone

@@ -14,6 +14,7 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, LineStatus
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.models import Party
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 
 PARENTS = "Nom;Prénom;Date de naissance;Adresse;Mère;Mail mère;Tél mère;Père;Mail père"
@@ -33,7 +34,7 @@ def _club(app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
 def import_lines(app: Application, *lines: str, year: int | None = None) -> ImportReport:
     path = Path("liste.csv").resolve()
     path.write_text("\n".join(lines).replace("@", "@example.org"), encoding="utf-8")
-    return app.imports.import_file(path, answers=ImportAnswers(year=year))
+    return member_imports.import_file(app, path, answers=ImportAnswers(year=year))
 
 
 def with_parents(child: str, email: str = "am1@", phone: str = "0639982000") -> str:

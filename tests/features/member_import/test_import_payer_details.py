@@ -7,6 +7,7 @@ from secretariat.application import Application
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import MemberImportAction
 from secretariat.features.members.models import Party
+from tests.helpers import member_imports
 from tests.helpers.services.online_club import Club
 
 MEMBERS = "Nom;Prénom;E-mail;Téléphone;Adresse;Code postal;Ville\nLacroix;Annie;{}\n"
@@ -30,10 +31,10 @@ def test_payer_details_replace_only_those_of_the_payer(
 ) -> None:
     club = Club(app)
     members = app.imports.read_source(MEMBERS.format(stored).encode())
-    app.imports.run(ImportMembers(source=members, mapping=members.mapping))
+    member_imports.run(app, ImportMembers(source=members, mapping=members.mapping))
 
     orders = app.imports.read_source(ORDERS.format(payer).encode())
-    app.imports.run(ImportMembers(source=orders, mapping=orders.mapping, choices={2: MemberImportAction.MERGE}))
+    member_imports.run(app, ImportMembers(source=orders, mapping=orders.mapping, choices={2: MemberImportAction.MERGE}))
 
     with app.store.read() as unit:
         annie = unit.session.scalars(select(Party).filter_by(first_name="Annie")).one()

@@ -12,6 +12,7 @@ from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.queries.season_members import load_season_members
 from secretariat.features.members.rules.members import Purpose, State
 from secretariat.features.newsletter.audience import load_newsletter_audience
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.services.import_files import counts, names
 
@@ -24,7 +25,7 @@ def _club(app: Application) -> None:
 def import_lines(app: Application, folder: Path, *lines: str, takes_doubtful: bool = False) -> ImportReport:
     path = folder / "liste.csv"
     path.write_text("\n".join(lines), encoding="utf-8")
-    return app.imports.import_file(path, takes_doubtful=takes_doubtful)
+    return member_imports.import_file(app, path, takes_doubtful=takes_doubtful)
 
 
 def list_name_parts(app: Application) -> set[str]:

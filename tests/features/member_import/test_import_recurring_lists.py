@@ -27,6 +27,7 @@ from secretariat.features.members.fields.state_parsing import are_dues_statuses,
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import AddressKind, PartyKind, State
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import counts, create_association, names
 
 
@@ -43,7 +44,7 @@ class ListImporter:
         path = self._folder / "liste.csv"
         path.write_text("\n".join(lines) + end, encoding="utf-8")
         source = self.app.imports.read_source(path)
-        return self.app.imports.run(ImportMembers(source=source, mapping=source.mapping, choices=choices or {}))
+        return member_imports.run(self.app, ImportMembers(source=source, mapping=source.mapping, choices=choices or {}))
 
     def __getitem__(self, name: str) -> MemberDetail:
         (row,) = (row for row in self.app.overview.rows() if row.name == name)
@@ -601,7 +602,7 @@ def test_words_that_only_resemble_a_departure_or_a_remark_exclude_no_member(
         "Total encaissé;;;;15",
     )
     (tmp_path / "points.csv").write_text("\n".join(lines), encoding="utf-8")
-    importer.app.imports.import_file(tmp_path / "points.csv", {"Points": "skip"})
+    member_imports.import_file(importer.app, tmp_path / "points.csv", {"Points": "skip"})
     assert [row.state for row in importer.app.overview.rows()] == [State.ACTIVE] * 3
 
 
@@ -723,6 +724,6 @@ def test_coloured_rows_and_comments_give_notes_but_alternating_stripes_do_not(
             worksheet.write_row(row, 0, (f"Société {row}", "Niort"), style)
         worksheet.write_comment(2, 0, "décédé")
 
-    colours, comments = importer.app.imports.import_file(tmp_path / "a.xlsx").notes
+    colours, comments = member_imports.import_file(importer.app, tmp_path / "a.xlsx").notes
     assert colours.endswith("lignes 5, 8.")
     assert "commentaires" in comments

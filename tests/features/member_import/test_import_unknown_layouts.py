@@ -14,13 +14,14 @@ from secretariat.features.member_import.rows import ImportReport, LineStatus, Me
 from secretariat.features.members.commands import EditMember, SaveCategory
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import PartyKind, State
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import counts, create_association, csv_file, names
 
 pytestmark = pytest.mark.release  # imports of whole files
 
 
 def _import_rows(app: Application, folder: Path, *rows: tuple[str, ...], name: str = "liste.csv") -> ImportReport:
-    return create_association(app).imports.import_file(csv_file(folder / name, rows))
+    return member_imports.import_file(create_association(app), csv_file(folder / name, rows))
 
 
 def _load_member(app: Application, name: str) -> MemberDetail:
@@ -35,7 +36,7 @@ def test_a_list_with_a_ticket_column_is_refused(app: Application, tmp_path: Path
 
 def test_a_list_with_a_column_of_raffle_tickets_is_accepted(app: Application, tmp_path: Path) -> None:
     file = csv_file(tmp_path / "a.csv", (("Nom", "Prénom", "Billets de tombola"), ("Petit", "Léa", "5")))
-    assert create_association(app).imports.import_file(file, {"Billets de tombola": "skip"}).new == 1
+    assert member_imports.import_file(create_association(app), file, {"Billets de tombola": "skip"}).new == 1
 
 
 def test_an_ape_code_and_a_state_are_read_despite_surrounding_words(app: Application, tmp_path: Path) -> None:
@@ -60,7 +61,9 @@ def test_a_file_without_any_contact_details_gives_a_note(app: Application, tmp_p
     report = _import_rows(app, tmp_path, ("2", "bleu"), ("3", "rouge"), ("5", "vert"), ("8", "jaune"))
     assert "vos adhérents" in " ".join(report.notes)
 
-    report = app.imports.import_file(csv_file(tmp_path / "b.csv", (("2", "Ana", "a@b.fr"), ("3", "Léo", "l@b.fr"))))
+    report = member_imports.import_file(
+        app, csv_file(tmp_path / "b.csv", (("2", "Ana", "a@b.fr"), ("3", "Léo", "l@b.fr")))
+    )
     assert "vos adhérents" not in " ".join(report.notes)
 
 
@@ -69,14 +72,14 @@ def test_a_name_similar_to_a_member_who_is_also_in_the_list_is_doubtful(app: App
     existing_row = ("Menuiserie Béranger", "16000", "Angoulême")
     _import_rows(app, tmp_path, headers, existing_row)
     rows = (headers, existing_row, ("Menuiserie Beranjer", "16000", "Angoulême"))
-    report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows), dry_run=True)
+    report = member_imports.import_file(app, csv_file(tmp_path / "b.csv", rows), dry_run=True)
     assert counts(report) == {"unchanged": 1, "doubtful": 1}
 
 
 def test_a_category_that_only_the_list_knows_is_announced(app: Application, tmp_path: Path) -> None:
     create_association(app).members.save_category(SaveCategory(name="Membre d’honneur", is_honorary=True))
     rows = (("Raison sociale", "Catégorie"), ("Alpha", "Membres d'honneur"), ("Beta", "Associés"))
-    (note,) = app.imports.import_file(csv_file(tmp_path / "a.csv", rows), dry_run=True).notes
+    (note,) = member_imports.import_file(app, csv_file(tmp_path / "a.csv", rows), dry_run=True).notes
     assert "« Associés »" in note
     assert "honneur" not in note
 
@@ -145,18 +148,18 @@ def test_a_manual_edit_is_kept_against_a_list_unless_the_line_is_merged(app: App
     app.members.edit_member(EditMember(party_id=alpha.id, version=None, city="Jarnac", phone="0545123499"))
 
     rows = (headers, old, ("Beta", "Niort", "", "", "", ""))
-    report = app.imports.import_file(csv_file(tmp_path / "b.csv", rows))
+    report = member_imports.import_file(app, csv_file(tmp_path / "b.csv", rows))
     assert counts(report) == {"unchanged": 1, "new": 1}
     assert any("Jarnac" in warning and "Cognac" in warning for warning in report.lines[0].warnings)
 
     rows = (headers, ("Alpha", "Saintes", *old[2:]))
     source = app.imports.read_source(csv_file(tmp_path / "c.csv", rows))
-    (line,) = app.imports.preview(source).lines
+    (line,) = member_imports.preview(app, source).lines
     assert line.status == LineStatus.UNCHANGED
     assert line.is_held, "even a new value waits for the user's choice"
 
     command = ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE})
-    assert counts(app.imports.run(command)) == {"changed": 1}
+    assert counts(member_imports.run(app, command)) == {"changed": 1}
     alpha = _load_member(app, "Alpha")
     assert (alpha.city, alpha.phone) == ("Saintes", "+33545123499")
 
@@ -185,7 +188,7 @@ def test_merging_a_line_with_a_similar_name_keeps_the_stored_name(app: Applicati
     source = app.imports.read_source(
         csv_file(tmp_path / "b.csv", (headers, ("Ancre Réseauxe", "79300", "Bressuire", "0549123456")))
     )
-    app.imports.run(ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE}))
+    member_imports.run(app, ImportMembers(source=source, mapping=source.mapping, choices={2: MemberImportAction.MERGE}))
     assert _load_member(app, "Ancre Réseaux").phone == "+33549123456"
 
 
@@ -196,4 +199,4 @@ def test_companies_with_a_description_a_date_and_an_amount_are_members(app: Appl
 
 def test_list_that_looks_like_tickets_can_be_imported_anyway(app: Application, tmp_path: Path) -> None:
     file = csv_file(tmp_path / "a.csv", (("Nom", "Prénom", "Billet"), ("Petit", "Léa", "77")))
-    assert create_association(app).imports.import_file(file, {"Billet": "skip"}, anyway=True).new == 1
+    assert member_imports.import_file(create_association(app), file, {"Billet": "skip"}, anyway=True).new == 1

@@ -11,6 +11,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.member_import.errors import NoNameColumnError, NotMemberListError
 from secretariat.features.members.commands import EditMember
+from tests.helpers import member_imports
 from tests.helpers.real_files import REAL_FILES, needs_real_files
 from tests.helpers.services.import_files import create_association
 from tests.helpers.tables import dump_tables
@@ -42,7 +43,7 @@ def test_a_real_list_imported_again_creates_nobody_keeps_corrections_and_can_be_
     create_association(app)
     before = dump_tables(app.store)
     try:
-        report = app.imports.import_file(path)
+        report = member_imports.import_file(app, path)
     except (NotMemberListError, NoNameColumnError):
         assert dump_tables(app.store) == before  # tickets, and the streets of a quarter
         return
@@ -50,13 +51,13 @@ def test_a_real_list_imported_again_creates_nobody_keeps_corrections_and_can_be_
     assert report.to_create
     members = _list_members(app)
     for again in (path, _write_shuffled(app, path, tmp_path / "mixed.csv")):
-        assert app.imports.import_file(again).to_create == 0, again.name
+        assert member_imports.import_file(app, again).to_create == 0, again.name
         assert _list_members(app) == members
 
     row = app.overview.rows()[0]
     app.members.edit_member(EditMember(party_id=row.id, version=None, city="Saint-Corrigé", notes="Écrit à la main"))
     for again in (path, tmp_path / "mixed.csv"):
-        app.imports.import_file(again)
+        member_imports.import_file(app, again)
     corrected = app.members.member(row.id)
     assert (corrected.city, corrected.notes) == ("Saint-Corrigé", "Écrit à la main")
 

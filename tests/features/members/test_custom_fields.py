@@ -25,6 +25,7 @@ from secretariat.features.members.commands import (
 from secretariat.features.members.rules.errors import NameTakenError
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
 from secretariat.features.members.rules.members import PartyKind
+from tests.helpers import member_imports
 
 KINDS = {
     "Parcours": (ExtraKind.TEXT, "Reprise familiale"),
@@ -73,23 +74,23 @@ def test_exported_custom_values_are_imported_unchanged_unless_erased_by_hand(
     assert load_custom_values(app, members["Caillou"]) == expected_values
 
     app.redo()
-    app.imports.import_file(file)
+    member_imports.import_file(app, file)
     assert load_custom_values(app, members["Caillou"]) == {}, "what was erased by hand is not put back"
 
     # Go back to before the values were typed.
     for _edit in range(2):
         app.undo()
     assert load_custom_values(app, members["Caillou"]) == {}
-    app.imports.import_file(file)
+    member_imports.import_file(app, file)
     assert load_custom_values(app, members["Caillou"]) == expected_values
     assert load_custom_values(app, members["Abeille & Fils"]) == {}
-    assert app.imports.import_file(file, dry_run=True).to_change == 0
+    assert member_imports.import_file(app, file, dry_run=True).to_change == 0
 
 
 def test_a_column_called_like_a_field_fills_it(app: Application, members: dict[str, int], tmp_path: Path) -> None:
     file = tmp_path / "liste.csv"
     file.write_text("Nom;filiere;Surface (m2);Labellisé\nCaillou;BOIS;grande;oui\n", "utf-8")
-    report = app.imports.import_file(file)
+    report = member_imports.import_file(app, file)
     assert load_custom_values(app, members["Caillou"]) == {
         "Filière": "Bois",
         "Labellisé": True,

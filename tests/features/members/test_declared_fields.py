@@ -18,6 +18,7 @@ from secretariat.features.members.personal_data import PERSONAL_DATA_SPECS
 from secretariat.features.members.rules.field_definitions import PARTY_FACTS
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.merge.commands import MergeRecords
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import create_association
 
 TEXT_FIELDS = [
@@ -68,7 +69,7 @@ def test_an_export_imported_again_restores_the_value(
     app.undo()
     assert getattr(app.overview.detail(party_id).detail, field.key) == ""
 
-    app.imports.import_file(file)
+    member_imports.import_file(app, file)
     assert getattr(app.overview.detail(party_id).detail, field.key) == VALUE
 
 

@@ -40,6 +40,7 @@ from secretariat.features.members.rules.errors import (
 )
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from tests.helpers import member_imports
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation
 
@@ -175,7 +176,7 @@ def import_second_member(app: Application, category_id: int, folder: Path, numbe
     file = folder / "liste.csv"
     file.write_text(f"Raison sociale;Numéro adhérent\nTest A;{number}\n", encoding="utf-8")
 
-    report = app.imports.import_file(file)
+    report = member_imports.import_file(app, file)
     assert report.new == 1
     return [warning for line in report.lines for warning in line.warnings]
 

@@ -11,6 +11,7 @@ from secretariat.application import Application
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.member_import.rows import LineStatus
 from secretariat.features.members.commands import SaveCategory
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import counts, create_association, csv_file
 
 pytestmark = pytest.mark.both_databases
@@ -24,7 +25,7 @@ HEADERS = ["Nom", "Prénom", "Code postal"]
 def app_with_members(app: Application, tmp_path: Path) -> Application:
     create_association(app)
     rows = [HEADERS, *([last, first, "79000"] for first, last in WRITTEN)]
-    app.imports.import_file(csv_file(tmp_path / "known.csv", rows))
+    member_imports.import_file(app, csv_file(tmp_path / "known.csv", rows))
     assert len(app.overview.rows()) == len(WRITTEN)
     return app
 
@@ -58,7 +59,7 @@ def test_an_import_recognises_names_without_their_apostrophe_hyphen_and_spaces(
     app_with_members: Application, tmp_path: Path
 ) -> None:
     rows = [HEADERS, *([typed, first, "79000"] for (first, _last), typed in zip(WRITTEN, TYPED, strict=True))]
-    report = app_with_members.imports.import_file(csv_file(tmp_path / "again.csv", rows))
+    report = member_imports.import_file(app_with_members, csv_file(tmp_path / "again.csv", rows))
     assert counts(report) == {str(LineStatus.UNCHANGED): len(WRITTEN)}
     assert len(app_with_members.overview.rows()) == len(WRITTEN)
 
@@ -79,7 +80,7 @@ def test_an_import_matches_a_category_whatever_its_plural_case_and_apostrophe(ap
     # The second file holds the same members, with a blank row to make it another file.
     for blank_count in range(2):
         blank_rows = [["", ""]] * blank_count
-        report = app.imports.import_file(csv_file(tmp_path / f"{blank_count}.csv", [*rows, *blank_rows]))
+        report = member_imports.import_file(app, csv_file(tmp_path / f"{blank_count}.csv", [*rows, *blank_rows]))
 
     assert counts(report) == {str(LineStatus.UNCHANGED): len(written)}
     assert {row.category for row in app.overview.rows()} == {"Membre d’honneur"}
@@ -91,7 +92,7 @@ def test_the_search_everywhere_finds_a_town_and_a_number_as_people_type_them(app
         ["0042", "Quai Libre", "86100", "Châtellerault"],
         ["A-7", "Abeille IA", "16400", "La Couronne"],
     ]
-    app.imports.import_file(csv_file(tmp_path / "towns.csv", rows))
+    member_imports.import_file(app, csv_file(tmp_path / "towns.csv", rows))
     for typed in ("chatellerault", "Châtellerault", "42", "0042"):
         assert _search_everywhere(app, typed) == ["Quai Libre"], typed
     for typed in ("la couronne", "a-7", "A7"):

@@ -26,6 +26,7 @@ from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.formats.table_reader import read_table
 from secretariat.formats.vcards import read_vcards
+from tests.helpers import member_imports
 from tests.helpers.services.import_files import counts, create_association, csv_file
 from tests.helpers.tables import dump_tables
 
@@ -135,7 +136,7 @@ def test_an_export_imported_elsewhere_exports_the_same(
     second = tmp_path / f"deux{suffix}"
 
     assert app.overview.export_members(first).count == 4
-    report = other.imports.import_file(first)
+    report = member_imports.import_file(other, first)
     assert counts(report) == {"new": 4}
     assert report.warnings == 0
     assert report.notes == ()
@@ -145,13 +146,13 @@ def test_an_export_imported_elsewhere_exports_the_same(
     second_table = read_table(second)
     assert first_table.headers == second_table.headers
     assert [row.cells for row in first_table.rows] == [row.cells for row in second_table.rows]
-    assert counts(app.imports.import_file(first)) == {"unchanged": 4}
+    assert counts(member_imports.import_file(app, first)) == {"unchanged": 4}
 
 
 def test_vcards_import_back_as_whole_records(app: Application, other: Application, tmp_path: Path) -> None:
     add_sample_members(app)
     app.overview.export_members(tmp_path / "un.vcf")
-    assert counts(other.imports.import_file(tmp_path / "un.vcf")) == {"new": 4}
+    assert counts(member_imports.import_file(other, tmp_path / "un.vcf")) == {"new": 4}
     for application, name in ((app, "un.csv"), (other, "deux.csv")):
         application.overview.export_members(tmp_path / name)
     assert (tmp_path / "un.csv").read_bytes() == (tmp_path / "deux.csv").read_bytes()
@@ -170,7 +171,7 @@ def test_all_the_contacts_of_an_organisation_import_back(
 
     target = tmp_path / f"un{suffix}"
     app.overview.export_members(target, search="equipe nombreuse")
-    other.imports.import_file(target)
+    member_imports.import_file(other, target)
     (row,) = other.overview.rows()
     assert {contact.email for contact in other.members.member(row.id).contacts} == {contact.email for contact in people}
 
@@ -189,7 +190,7 @@ def test_birth_date_profession_and_nationality_import_back_and_can_be_updated(
 ) -> None:
     add_sample_members(app)
     app.overview.export_members(tmp_path / "un.csv")
-    other.imports.import_file(tmp_path / "un.csv")
+    member_imports.import_file(other, tmp_path / "un.csv")
     rows = {row.name: row.id for row in other.overview.rows()}
     sailor = other.members.member(rows["Jean Le Goff"])
     assert (sailor.born_on, sailor.profession, sailor.nationality) == (date(1951, 8, 30), "Marin-pêcheur", "Française")
@@ -205,7 +206,7 @@ def test_birth_date_profession_and_nationality_import_back_and_can_be_updated(
         "Tonnelier;Claire;Aubert;Luthière\n",
         "utf-8",
     )
-    other.imports.import_file(tmp_path / "maj.csv")
+    member_imports.import_file(other, tmp_path / "maj.csv")
     claire = next(
         contact for contact in other.members.member(rows["Tonnelier"]).contacts if contact.first_name == "Claire"
     )
@@ -228,7 +229,7 @@ def test_an_export_is_ready_for_a_mail_merge_of_firms_and_people_alike(app: Appl
         ("Alpha", "Mme", "Claire", "Aubert", "1 rue Haute", "79000", "Niort"),
         ("", "M.", "Luc", "Roux", "2 rue Basse", "64000", "Pau"),
     ]
-    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    member_imports.import_file(create_association(app), csv_file(tmp_path / "a.csv", rows))
     app.overview.export_members(tmp_path / "un.xlsx")
     table = read_table(tmp_path / "un.xlsx")
     assert table.headers[-2:] == ("Publipostage appel", "Publipostage adresse")
@@ -267,7 +268,7 @@ def test_vcards_are_written_for_persons_and_for_the_contacts_of_organisations(ap
     assert without_details.telephones == ()
 
     # Importing the cards back changes nothing.
-    report = app.imports.import_file(tmp_path / "contacts.vcf")
+    report = member_imports.import_file(app, tmp_path / "contacts.vcf")
     assert (report.new, report.changed, report.refused) == (0, 0, 0)
 
 
@@ -301,7 +302,7 @@ def test_given_and_withdrawn_consents_import_back(
         unit.add(Consent(party_id=row.id, purpose="tenders", given_on=day, withdrawn_on=day, is_undated=True))
 
     app.overview.export_members(tmp_path / f"un{suffix}")
-    other.imports.import_file(tmp_path / f"un{suffix}")
+    member_imports.import_file(other, tmp_path / f"un{suffix}")
 
     original, reimported = (
         application.members.member(application.overview.rows()[0].id).consents for application in (app, other)
@@ -319,5 +320,5 @@ def test_former_names_import_back(app: Application, other: Application, tmp_path
     app.overview.export_members(tmp_path / f"un{suffix}")
     # A second import must not add the names again.
     for _attempt in range(2):
-        other.imports.import_file(tmp_path / f"un{suffix}")
+        member_imports.import_file(other, tmp_path / f"un{suffix}")
     assert other.members.member(other.overview.rows()[0].id).former_names == names

@@ -10,6 +10,7 @@ from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.ui.participant_lists import build_organiser_list
 from secretariat.features.members.commands import EditMember
 from secretariat.formats.table_writer import write_table
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
 from tests.helpers.services.events import draft
@@ -44,14 +45,14 @@ def test_an_export_holds_the_parents_details_and_changes_nothing_when_imported(
 
     mother = app.members.member(families.mother)
     app.members.edit_member(EditMember(party_id=mother.id, version=mother.version, email="new@example.org", phone=""))
-    assert counts(app.imports.import_file(tmp_path / name)) == {"unchanged": 4}
+    assert counts(member_imports.import_file(app, tmp_path / name)) == {"unchanged": 4}
 
 
 @pytest.mark.usefixtures("families")
 def test_importing_the_list_as_shown_gives_nobody_a_relatives_details(app: Application, tmp_path: Path) -> None:
     cells = [[row.last_name, row.first_name, row.phone_or_mobile, row.email] for row in app.overview.rows()]
     write_table(tmp_path / "list.csv", ["Nom", "Prénom", "Téléphone", "E-mail"], cells)
-    assert counts(app.imports.import_file(tmp_path / "list.csv")) == {"unchanged": 4}
+    assert counts(member_imports.import_file(app, tmp_path / "list.csv")) == {"unchanged": 4}
 
 
 @pytest.mark.parametrize(("email", "is_mother"), [("sophie@example.org", True), ("other@example.org", False)])

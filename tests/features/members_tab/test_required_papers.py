@@ -9,6 +9,7 @@ from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import BulkChange, SaveCustomField
 from secretariat.features.members.rules.extra_fields import ExtraKind, PaperAudience, PaperValidity
 from secretariat.features.members_tab.dashboard import load_member_figures
+from tests.helpers import member_imports
 from tests.helpers.families import add_families, add_person, send_emails, write_to
 from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.duplicates_sample import merge
@@ -41,7 +42,7 @@ def import_answer(app, folder, answer, year):
         ("Nom", "Prénom", "Code postal", "Ville", PAPER_NAME),
         ("Royer", "Anne", "63000", "Clermont-Ferrand", answer),
     ]
-    app.imports.import_file(csv_file(folder / "liste.csv", rows), answers=ImportAnswers(year=year))
+    member_imports.import_file(app, csv_file(folder / "liste.csv", rows), answers=ImportAnswers(year=year))
 
 
 @pytest.mark.parametrize(
@@ -145,7 +146,7 @@ def test_the_paper_of_a_june_joiner_for_september_covers_that_season(app, club, 
     require_paper(app, ExtraKind.DATE)
     club.open_next_season()
     rows = [("Nom", "Prénom", "Date d'adhésion", "E-mail"), ("Tardy", "Zoé", "21/06/2027", "zoe@example.org")]
-    app.imports.import_file(csv_file(tmp_path / "liste.csv", rows), answers=ImportAnswers(year=2027))
+    member_imports.import_file(app, csv_file(tmp_path / "liste.csv", rows), answers=ImportAnswers(year=2027))
     (newcomer,) = (row.id for row in app.overview.rows() if "Zoé" in row.name)
     hand_in(app, newcomer, "2027-06-21")
 
@@ -175,7 +176,7 @@ def test_a_paper_handed_in_on_the_joining_day_is_imported(app, club, tmp_path):
     path = tmp_path / "list.csv"
     path.write_text(f"Nom;Prénom;Date d'adhésion;{PAPER_NAME}\nNeuve;Nina;05/09/2026;05/09/2026\n", encoding="utf-8")
 
-    app.imports.import_file(path)
+    member_imports.import_file(app, path)
 
     newcomer_id = max(row.id for row in app.overview.rows())
     assert read_state(app, newcomer_id) == ""

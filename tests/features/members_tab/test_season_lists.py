@@ -14,6 +14,7 @@ from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.rules.members import State
+from tests.helpers import member_imports
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.families import add_person
 from tests.helpers.services.dues_sample import COMPANIES, add_member, prepare, prepare_with_dues, save_scale
@@ -94,7 +95,7 @@ def test_importing_an_export_again_keeps_the_choices_made_for_next_season(club: 
     club.app.dues.save_enrolment(SaveEnrolment(party_ids=(club.bea,), year=2027, edit=edit, is_choice_only=True))
 
     club.app.overview.export_members(tmp_path / "members.csv")
-    club.app.imports.import_file(tmp_path / "members.csv")
+    member_imports.import_file(club.app, tmp_path / "members.csv")
     assert club.renewal() == 110
     assert club.asked() == {2026: 370}
 

@@ -26,6 +26,7 @@ from secretariat.features.members.commands import AddConsent, AddMember, ChangeS
 from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind, Purpose, State
 from secretariat.features.merge.rules import CannotMergeError, CannotUnmergeError, PartyKindMismatchError
 from secretariat.features.tasks.models import Task
+from tests.helpers import member_imports
 from tests.helpers.due_amounts import set_due_amount
 from tests.helpers.services.accounting_sample import add_invoicing_details, pay, set_clock_date
 from tests.helpers.services.duplicates_sample import SIRET, edit, merge, prepare_duplicates
@@ -103,7 +104,7 @@ def test_the_absorbed_name_becomes_a_former_name_that_an_import_recognises(app: 
 
     file = tmp_path / "liste.csv"
     file.write_text(f"Numéro;Raison sociale\n{number};Vent du Nord\n", encoding="utf-8")
-    report = app.imports.import_file(file, {}, False)
+    report = member_imports.import_file(app, file, {}, False)
     assert (report.new, report.changed, report.doubtful, report.unchanged) == (0, 0, 0, 1)
 
 

@@ -21,6 +21,7 @@ from secretariat.features.meetings.models.voting import OnlineVote
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.privacy.rows import ErasurePlan, RemainingCopies
 from secretariat.features.privacy.text import describe_erasure_plan
+from tests.helpers import member_imports
 from tests.helpers.services import dues_sample
 from tests.helpers.services.accounting_sample import statement
 from tests.helpers.services.evoting_sample import prepare_evoting
@@ -150,7 +151,7 @@ def test_a_list_that_was_both_imported_and_attached_is_deleted(
 ) -> None:
     file = tmp_path / "liste.csv"
     file.write_text(f"Entreprise;Notes\nLanterne;Voir {ADDRESS}\n", "utf-8")
-    app.imports.import_file(file)
+    member_imports.import_file(app, file)
     attach_file(app, firm, file.name, file.read_bytes())
 
     app.anonymise(person_ids, with_documents=True)

@@ -11,6 +11,7 @@ from secretariat.core.questions import answering
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.privacy.rules.personal_traces import TraceMatcher, iter_name_traces
+from tests.helpers import member_imports
 from tests.helpers.services.mail_sample import add_association
 
 MOBILE = "+33639981353"
@@ -20,7 +21,7 @@ def import_firm(app: Application, folder: Path, phones: str) -> MemberDetail:
     add_association(app)
     text = f"Raison sociale;Prénom;Nom;E-mail;Téléphone;Portable\nDatavenir;Julien;Dumas;jd@example.org;{phones}"
     (folder / "liste.csv").write_text(text, encoding="utf-8")
-    app.imports.import_file(folder / "liste.csv")
+    member_imports.import_file(app, folder / "liste.csv")
     return app.members.member(app.overview.rows()[0].id)
 
 

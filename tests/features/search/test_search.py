@@ -32,6 +32,7 @@ from secretariat.features.tasks.rules.tasks import NoteKind
 from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_document_pages
 from secretariat.hookspecs.search import SearchGroup, SearchRank
+from tests.helpers import member_imports
 from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.holding import go_to_meeting_day, prepare_minutes, record_vote, tick
 from tests.helpers.services.import_files import create_association, csv_file
@@ -79,7 +80,9 @@ def test_results_follow_edits_undo_redo_imports_and_other_workstations(
     app.redo()
     assert search_lines(app, "galet") == ["Galet"]
 
-    app.imports.import_file(csv_file(tmp_path / "l.csv", [["Raison sociale", "Ville"], ["Galets du Port", "Royan"]]))
+    member_imports.import_file(
+        app, csv_file(tmp_path / "l.csv", [["Raison sociale", "Ville"], ["Galets du Port", "Royan"]])
+    )
     assert search_lines(app, "galet") == ["Galet", "Galets du Port"]
 
     app.undo()

@@ -13,6 +13,7 @@ from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.ledger.rules.kinds import PaymentReversal
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.enrolments import lower_in_full
 
@@ -39,10 +40,10 @@ class MarkedClub:
         """Import a list, and check that its preview gave the totals that « Cotisations » then shows."""
         self._path.write_text(text, encoding="utf-8")
         before = self.app.dues.season_list()
-        preview = self.app.imports.import_file(self._path, dry_run=True, answers=ImportAnswers(**answers))
+        preview = member_imports.import_file(self.app, self._path, dry_run=True, answers=ImportAnswers(**answers))
         assert self.app.dues.season_list() == before
 
-        report = self.app.imports.import_file(self._path, answers=ImportAnswers(**answers))
+        report = member_imports.import_file(self.app, self._path, answers=ImportAnswers(**answers))
         shown = self.app.dues.season_totals()
         assert preview.totals is not None
         assert preview.totals == report.totals

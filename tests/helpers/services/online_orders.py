@@ -9,6 +9,7 @@ from secretariat.application import Application
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from secretariat.importing.payment_questions import PaymentAnswers
+from tests.helpers import member_imports
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 
 Amount = Decimal | int | str
@@ -122,7 +123,9 @@ def answer_truthfully(orders: Sequence[SampleOrder], exported_on: date) -> Payme
 def import_members_list(app: Application, content: bytes, **answers: Any) -> ImportReport:
     """Import a list of members with its payments; ``answers`` are those of ``ImportAnswers``, such as ``year``."""
     source = app.imports.read_source(content)
-    return app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=ImportAnswers(**answers)))
+    return member_imports.run(
+        app, ImportMembers(source=source, mapping=source.mapping, answers=ImportAnswers(**answers))
+    )
 
 
 def import_payout(app: Application, day: date, amount: Amount) -> None:

@@ -384,7 +384,6 @@ class ImportReviewStep(QWidget):
     def answers(self) -> ImportAnswers:
         """Return the answers about the whole list, with the date of undated payments if it is valid."""
         return ImportAnswers(
-            is_from_user=True,
             rates=self.rates.answers(),
             default_rate=self.default_rate.choice.answer.value(),
             proposals=self.proposals.answers(),

@@ -396,7 +396,6 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
 
     paid_on = parse_date(arguments.paid_on, DateTense.PAST, app.today) if arguments.paid_on else None
     return ImportAnswers(
-        is_from_user=True,
         rates=_parse_price_options(app, arguments.rates),
         default_rate=arguments.default_rate,
         activities=activities,

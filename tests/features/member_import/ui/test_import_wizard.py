@@ -36,6 +36,7 @@ from secretariat.features.member_import.ui.shared.import_wizard import (
 from secretariat.features.members.commands import SaveCustomField
 from secretariat.ui.context import UiContext, make_context
 from secretariat.ui.theme import Theme
+from tests.helpers import member_imports
 from tests.helpers.club import create_club
 from tests.helpers.club_lists import GYM, JUDO, JUDO_RATES, write_workbook
 from tests.helpers.services.import_files import csv_file, names
@@ -278,7 +279,7 @@ def test_a_changed_line_shows_its_new_and_its_former_value(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     first = csv_file(tmp_path / "a.csv", (("Société", "CP", "Ville"), ("Les Roseaux", "16000", "Angoulême")))
-    app.imports.import_file(first)
+    member_imports.import_file(app, first)
 
     later = csv_file(tmp_path / "b.csv", (("Société", "CP", "Ville"), ("Les Roseaux", "16000", "Soyaux")))
     wizard = _open_wizard(qtbot, window, context, later)
@@ -311,8 +312,8 @@ def test_choosing_to_merge_a_line_previews_its_changes(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
     headers = ("Société", "CP", "Ville", "Courriel")
-    app.imports.import_file(
-        csv_file(tmp_path / "a.csv", (headers, ("Alpha Conseil", "16000", "Angoulême", "vieux@alpha.fr")))
+    member_imports.import_file(
+        app, csv_file(tmp_path / "a.csv", (headers, ("Alpha Conseil", "16000", "Angoulême", "vieux@alpha.fr")))
     )
     later = (headers, ("Alfa Conseil", "16000", "Angoulême", "neuf@alpha.fr"))
 
@@ -351,7 +352,7 @@ def test_a_choice_is_kept_after_going_back_to_the_columns(
 ) -> None:
     existing_name = "Agglomération de communes du Haut-Estuaire"
     headers = ("Société", "CP", "Ville")
-    app.imports.import_file(csv_file(tmp_path / "a.csv", (headers, (existing_name, "16000", "Angoulême"))))
+    member_imports.import_file(app, csv_file(tmp_path / "a.csv", (headers, (existing_name, "16000", "Angoulême"))))
     later = csv_file(tmp_path / "b.csv", (headers, (f"{existing_name}s", "16000", "Angoulême")))
 
     wizard = _open_wizard(qtbot, window, context, later)
@@ -658,7 +659,7 @@ def _call_dues(app: Application) -> None:
     app.store.clock = FixedClock(datetime(2026, 3, 10, 10, tzinfo=UTC))  # from October on, the season is asked
     members = [("Les Roseaux",), ("Les Aulnes",)]
     path = csv_file(app.store.file.parent / "membres.csv", (("Société",), *members))  # type: ignore[union-attr]
-    app.imports.import_file(path)
+    member_imports.import_file(app, path)
 
     category = app.members.categories()[0]
     line = ScaleLineRow(category_id=category.id, category=category.name, from_headcount=0, amount=Decimal(30))
@@ -771,7 +772,9 @@ def test_a_list_paid_last_season_waits_for_its_season_and_enrols_for_that_one_al
     club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
     club.store.clock = FixedClock(datetime(2026, 9, 10, 10, tzinfo=UTC))
     create_club(club)
-    club.imports.import_file(csv_file(tmp_path / "a.csv", [("Nom", "Prénom", "Tarif"), ("Noel", "Bea", "Normal")]))
+    member_imports.import_file(
+        club, csv_file(tmp_path / "a.csv", [("Nom", "Prénom", "Tarif"), ("Noel", "Bea", "Normal")])
+    )
     club.store.clock = FixedClock(datetime(2027, 10, 10, 10, tzinfo=UTC))
 
     context = make_context(window, app_theme, club)
@@ -797,7 +800,9 @@ def test_the_date_of_undated_payments_is_empty_and_required_while_an_ended_seaso
     club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
     club.store.clock = FixedClock(datetime(2026, 9, 10, 10, tzinfo=UTC))
     create_club(club)
-    club.imports.import_file(csv_file(tmp_path / "a.csv", [("Nom", "Prénom", "Tarif"), ("Noel", "Bea", "Normal")]))
+    member_imports.import_file(
+        club, csv_file(tmp_path / "a.csv", [("Nom", "Prénom", "Tarif"), ("Noel", "Bea", "Normal")])
+    )
     club.store.clock = FixedClock(datetime(2027, 9, 20, 10, tzinfo=UTC))
 
     context = make_context(window, app_theme, club)
@@ -836,7 +841,7 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
     club.store.clock = FixedClock(datetime(2027, 6, 21, 10, tzinfo=UTC))
     create_club(club)
     rows = [("Nom", "Prénom", "Tarif", "Payé"), ("Roux", "Léa", "Réduit", "25")]
-    club.imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    member_imports.import_file(club, csv_file(tmp_path / "a.csv", rows))
 
     context = make_context(window, app_theme, club)
     rows = [("Nom", "Prénom", "Tarif", "Activités"), ("Roux", "Léa", "Normal", "Piano")]

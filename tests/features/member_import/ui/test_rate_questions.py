@@ -7,6 +7,7 @@ from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.member_import.ui.rate_questions import ImportRateQuestions
 from secretariat.ui.theme import Theme
+from tests.helpers import member_imports
 from tests.helpers.family_club import FamilyClub
 
 LIST = "Nom;Prénom;Tarif;Activités\nRoux;Léo;Jeune;Karaté kids\nPetit;Emma;Jeune;Karaté enfants\n"
@@ -17,7 +18,7 @@ def test_a_new_activity_can_be_chosen_for_another_spelling(qtbot: QtBot, app_the
     source = app.imports.read_source(LIST.encode())
     panel = ImportRateQuestions()
     qtbot.addWidget(panel)
-    panel.show_questions(app.imports.preview(source), source)
+    panel.show_questions(member_imports.preview(app, source), source)
     kids, children = panel.rows
 
     kids.rate.set_value("Karaté enfants")
@@ -28,7 +29,7 @@ def test_a_new_activity_can_be_chosen_for_another_spelling(qtbot: QtBot, app_the
     qtbot.keyClicks(children.amount, "50")
     assert not panel.focus_problem()
     answers = ImportAnswers(activities=panel.answers(of_activities=True))
-    app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
+    member_imports.run(app, ImportMembers(source=source, mapping=source.mapping, answers=answers))
     assert [activity.name for activity in app.dues.activities()][2:] == ["Karaté enfants"]
 
 
@@ -37,12 +38,12 @@ def test_a_new_activity_can_be_a_supplement(qtbot: QtBot, app_theme: Theme, app:
     source = app.imports.read_source("Nom;Prénom;Tarif;Activités\nRoux;Léo;Jeune;Extérieur\n".encode())
     panel = ImportRateQuestions()
     qtbot.addWidget(panel)
-    panel.show_questions(app.imports.preview(source), source)
+    panel.show_questions(member_imports.preview(app, source), source)
     (row,) = panel.rows
 
     row.rate.setCurrentText("Nouveau supplément")
     qtbot.keyClicks(row.amount, "10")
     answers = ImportAnswers(activities=panel.answers(of_activities=True))
-    app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=answers))
+    member_imports.run(app, ImportMembers(source=source, mapping=source.mapping, answers=answers))
 
     assert [(item.name, item.amount) for item in app.dues.activities() if item.is_supplement] == [("Extérieur", 10)]
