@@ -156,6 +156,9 @@ def has_family_changed(message: PendingMessage) -> bool:
         return False
 
     relative_ids = _load_relative_ids(message)
+    if message.mailing.about_table == "meeting" and message.is_email and not relative_ids:
+        return False  # A minor who votes herself is convened at her own address.
+
     is_shared_email = bool(relative_ids) and message.is_email
     for reader in load_addressees(session, message.at.date(), party_ids=message.party_ids).values():
         if has_other_readers(reader, (*relative_ids, *message.party_ids)):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
@@ -22,10 +22,11 @@ from secretariat.features.meetings.queries.convocation_send_log import select_cu
 from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rows import RecipientRow, RollDetail
-from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.electoral_roll import RollEntry, is_too_young_to_vote
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.addressees import AddressBook
 from secretariat.features.members.queries.assembly_members import CONVENED_STATES
+from secretariat.features.members.queries.member_emails import find_first_usable_email
 from secretariat.features.members.queries.readers import ReaderKind, load_readers
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import MemberAddressee
@@ -61,7 +62,7 @@ def load_convocation_recipients(
     parties = _iter_convened_parties(session, meeting, roll, with_candidates)
     rows = [
         _build_recipient(
-            book.find_reader(party, number=number, employer=organisation),
+            _address_minor_voter(book.find_reader(party, number=number, employer=organisation), party, entries),
             entry=entries.get(party.id),
             counts_without_vote=party.id in roll.non_voter_ids,
             organisation=organisation,
@@ -76,6 +77,21 @@ def load_convocation_recipients(
     if not load_meeting_statutes(session, meeting).notice_by_email:
         rows = [replace(row, channel=Channel.PAPER) if row.channel is Channel.EMAIL else row for row in rows]
     return tuple(sorted(rows, key=lambda row: (row.sort_key, row.number, row.id)))
+
+
+def _address_minor_voter(reader: MemberAddressee, party: Party, entries: Mapping[int, RollEntry]) -> MemberAddressee:
+    """Address a minor as an adult if she is old enough to vote herself and has an e-mail address of her own."""
+    family = reader.family
+    entry = entries.get(party.id)
+    if family is None or not family.children or entry is None:
+        return reader
+
+    email = find_first_usable_email((party.email,))
+    if entry.has_guardian or is_too_young_to_vote(entry.reasons) or email.casefold() in ("", reader.email.casefold()):
+        return reader
+
+    family = replace(family, adults=family.members, mailbox_owner_id=None, second_parent_email="")
+    return replace(reader, family=family, email=email, address_lines=family.address_lines)
 
 
 def load_departing_members(session: Session, meeting: Meeting) -> tuple[Addressee, ...]:
