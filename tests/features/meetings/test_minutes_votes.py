@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.models.voting import Election, Resolution
@@ -110,3 +112,26 @@ def test_the_extract_of_a_vote_without_text_quotes_what_is_written_above_it(
     assert budget.text.startswith("Le budget est de 900 €.\n\nMise aux voix")
     assert "un an" not in budget.text  # What follows the vote may be about something else.
     assert "débat" not in charter.text
+
+
+@pytest.mark.parametrize(
+    ("text", "headings", "title"),
+    [
+        ("Le budget est adopté.", "## 1. Budget 2029", "Budget 2029"),
+        ("Le budget est adopté.", "## 1. Budget 2028\n\n## 2. Débat", "Budget 2028"),
+        ("Le budget est adopté.", "", "Budget 2028"),
+        ("", "## 1. Finances", "Budget 2028"),
+    ],
+)
+def test_title_of_a_resolution_with_a_text_follows_its_corrected_heading(
+    app: Application, clock: FixedClock, text: str, headings: str, title: str
+) -> None:
+    board = board_in_session(app, clock)
+    add_resolution(app, board.meeting, resolution_id=board.resolution, text=text)
+    block = format_block(f"vote {board.resolution}")
+    app.minutes.save_text(board.meeting, None, f"## Accueil\n\n## 1. Budget 2028\n\n{block}\n")
+
+    app.minutes.save_text(board.meeting, None, f"## Accueil\n\n{headings}\n\n{block}\n")
+
+    with app.store.read() as unit:
+        assert unit.session.get_one(Resolution, board.resolution).title == title

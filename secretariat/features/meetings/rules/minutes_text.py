@@ -67,6 +67,18 @@ def find_block_headings(text: str) -> dict[str, str]:
     return headings
 
 
+def find_reworded_headings(before: str, after: str) -> dict[str, tuple[str, str]]:
+    """Return by key the former and the new heading of each block whose heading an edit replaced with a new one."""
+    old_titles = set(map(parse_heading, split_paragraphs(before)))
+    new_titles = set(map(parse_heading, split_paragraphs(after)))
+    former = find_block_headings(before)
+    return {
+        key: (former[key], heading)
+        for key, heading in find_block_headings(after).items()
+        if heading and heading not in old_titles and former.get(key) and former[key] not in new_titles
+    }
+
+
 def find_section_end(text: str, title: str) -> int | None:
     """Return the position that ends the section with this heading; None if there is none."""
     headings = [parse_heading(paragraph) for paragraph in split_paragraphs(text)]

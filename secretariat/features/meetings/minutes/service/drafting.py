@@ -10,6 +10,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.name_comparison import is_same_name
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
@@ -34,6 +35,7 @@ from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.minutes_text import (
     arrange_blocks,
     carry_blocks,
+    find_reworded_headings,
     insert_block,
     list_block_keys,
     strip_blocks,
@@ -71,6 +73,7 @@ class MinutesTextActions(MeetingsServiceBase):
                 text = carry_blocks(text, stored, [key for key in keys if key not in known_keys])
 
             store_text(unit, meeting, minutes, arrange_blocks(text, keys))
+            _retitle_resolutions(unit, stored, minutes.body)
             unit.coalesce_autosave()
             return minutes.body
 
@@ -202,6 +205,15 @@ def _open_minutes(unit: WriteUnit, meeting_id: int) -> tuple[Meeting, MeetingMin
     meeting = lock_unsigned_meeting(unit, meeting_id)
     unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
     return meeting, get_or_create_minutes(unit, meeting)
+
+
+def _retitle_resolutions(unit: WriteUnit, before: str, after: str) -> None:
+    """Give a reworded heading to the resolutions that it titled. One without a text keeps its title."""
+    for key, (former, heading) in find_reworded_headings(before, after).items():
+        kind, number = key.split()
+        resolution = unit.session.get(Resolution, int(number)) if kind == "vote" else None
+        if resolution is not None and resolution.text.strip() and is_same_name(resolution.title, former):
+            resolution.title = heading
 
 
 def _set_left_out(minutes: MeetingMinutes, key: str, *, is_left_out: bool) -> None:
