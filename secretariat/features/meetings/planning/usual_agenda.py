@@ -103,7 +103,7 @@ def _load_standard_items(session: Session, meeting: Meeting) -> list[DefaultAgen
     for item in standard:
         is_financial = item.subject in (AgendaSubject.ACCOUNTS, AgendaSubject.BUDGET)
         years = compute_agenda_years(association.financial_years if is_financial else seasons, meeting.held_on)
-        title = _(item.title, **years)
+        title = _(item.title, **years).strip()
         details = get_standard_resolution_text(item.subject, meeting.kind, title, committee=committee)
         ballot = get_default_ballot(item.subject, item.ballot, elections_are_secret=is_secret)
         items.append(replace(item, title=title, details=details, ballot=ballot))

@@ -20,7 +20,8 @@ def compute_agenda_years(years: FinancialYears, held_on: date) -> dict[str, str]
 
     An assembly reports on the last completed year. In the last three months of a season, such as June for a September
     season, it reports on the season that is ending, and votes both the budget and the dues of the next. So does
-    an assembly held in December of a calendar year.
+    an assembly held in December of a calendar year. In the rest of the second half-year, it may report on either, so
+    the years of the reports and of the budget are empty.
     """
     running = years.find(held_on)
     previous = years.find_previous(running)
@@ -28,10 +29,11 @@ def compute_agenda_years(years: FinancialYears, held_on: date) -> dict[str, str]
 
     closing_months = 1 if running.ends_on.month == 12 else _END_OF_SEASON_MONTHS
     # Early in a short year, the accounts of the one before still await their approval.
-    is_early = held_on < add_months(running.starts_on, _EARLY_MONTHS)
-    if add_months(held_on, closing_months) > running.ends_on and not is_early:
+    if held_on < add_months(running.starts_on, _EARLY_MONTHS):
+        return {"past_year": previous.label, "year": running.label, "next_year": following.label}
+    if add_months(held_on, closing_months) > running.ends_on:
         return {"past_year": running.label, "year": following.label, "next_year": following.label}
-    return {"past_year": previous.label, "year": running.label, "next_year": following.label}
+    return {"past_year": "", "year": "", "next_year": following.label}
 
 
 def move_years(title: str, last_held_on: date, held_on: date) -> str:
