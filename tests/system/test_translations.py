@@ -45,6 +45,14 @@ def test_every_message_of_the_sources_has_its_french_and_none_is_stale(tmp_path:
     assert not any(entry.fuzzy for entry in _read_entries())
 
 
+def test_message_with_a_plural_is_never_translated_without_its_count() -> None:
+    """The catalogue keeps one entry for both uses, and ``_`` then shows the English."""
+    counted = {entry.id[0] for entry in _read_entries() if entry.pluralizable and not entry.context}
+    sources = (path.read_text(encoding="utf-8") for path in (ROOT / "secretariat").rglob("*.py"))
+    uncounted = {message for source in sources for message in re.findall(r'\bN?_\(\s*"([^"]*)"\s*[,)]', source)}
+    assert not counted & uncounted
+
+
 def test_placeholders_are_the_same_in_both_languages() -> None:
     wrong = []
     for entry in _read_entries():

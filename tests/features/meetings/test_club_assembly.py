@@ -100,6 +100,30 @@ def test_age_is_taken_on_the_day_of_the_meeting(
     assert (quorum.member_count, quorum.voter_count, quorum.base) == (4, voters, voters)
 
 
+@pytest.mark.parametrize(("age", "email"), [(16, "lea@example.org"), (18, "sophie@example.org")])
+def test_minor_who_votes_herself_is_convened_at_her_own_address(
+    app: Application, families: Families, age: int, email: str
+) -> None:
+    set_voting_age(app, age, guardian_votes=True)
+    letters = app.meetings.convocation_letters(plan_assembly(app))
+    emails = {row.party_id: row.email for row in letters.addressees}
+    assert (emails[families.lea], emails[families.hugo]) == (email, "sophie@example.org")
+
+    queue_mailing(app, letters, {families.lea: (Channel.EMAIL,)}, enclosures=(), sender=SENDER, held_s=0)
+    # A change in another family does not withdraw the e-mail.
+    app.members.group_into_household([add_person(app, name) for name in ("Michel Duval", "Annie Duval")])
+    assert len(send_emails(app)) == 1
+
+
+def test_finishing_points_out_convocations_not_marked_as_sent(app: Application, families: Families) -> None:
+    meeting_id = plan_assembly(app)
+    letters = app.meetings.convocation_letters(meeting_id)
+    queue_mailing(app, letters, {families.monique: (Channel.PAPER,)}, enclosures=(), sender=SENDER, held_s=0)
+
+    issues = {issue.target: issue.text for issue in app.minutes.page(meeting_id).issues}
+    assert issues["mailing"] == "La convocation d’un membre n’est pas notée comme envoyée."
+
+
 def test_frozen_roll_ignores_a_later_voting_age(app: Application, families: Families) -> None:
     meeting_id = plan_assembly(app)
     before = load_entries(app, meeting_id)
@@ -188,6 +212,11 @@ def test_household_rate_gives_both_spouses_a_vote(app: Application) -> None:
     assert [entry.votes for entry in load_entries(app, meeting_id).values()] == [1, 1]
 
 
+def test_usual_agenda_names_no_year_that_is_in_doubt(app: Application, families: Families) -> None:
+    titles = [item.title for item in app.meetings.detail(plan_assembly(app, date(2028, 5, 27))).agenda]
+    assert titles[:4] == ["Rapport moral et d’activité", "Rapport financier", "Budget", "Cotisations 2028-2029"]
+
+
 def test_usual_agenda_names_the_seasons(app: Application, families: Families) -> None:
     titles = {item.title for item in app.meetings.detail(plan_assembly(app, date(2028, 1, 22))).agenda}
     assert titles >= {
@@ -205,7 +234,9 @@ def test_usual_agenda_names_the_seasons(app: Application, families: Families) ->
         (9, date(2027, 6, 18), ["2026-2027", "2027-2028", "2027-2028"]),
         (9, date(2027, 9, 24), ["2026-2027", "2027-2028", "2028-2029"]),
         (1, date(2026, 12, 22), ["2026", "2027", "2027"]),
-        (1, date(2027, 11, 18), ["2026", "2027", "2028"]),
+        (1, date(2027, 6, 30), ["2026", "2027", "2028"]),
+        (1, date(2027, 11, 18), ["", "", "2028"]),
+        (9, date(2027, 5, 28), ["", "", "2027-2028"]),
     ],
 )
 def test_agenda_years_follow_the_season(start_month: int, held_on: date, labels: list[str]) -> None:

@@ -62,7 +62,8 @@ class FollowedTask(Struct, frozen=True, kw_only=True):
 class MinutesIssue(Struct, frozen=True, kw_only=True):
     """Describe what prevents finishing the minutes or, unless it ``is_blocking``, a contradiction in them.
 
-    ``target`` says where it is settled: "chair", "secretary", "attendance", "convocation", "text" or a block's key.
+    ``target`` says where it is settled: "chair", "secretary", "attendance", "convocation", "mailing", "text" or a
+    block's key.
     """
 
     text: str

@@ -93,7 +93,9 @@ def _build_convocation_step(meeting: MeetingDetail, *, is_skipped: bool) -> _Ste
         status = _format_convocation_status(meeting, is_convened)
         return _Step(MeetingStep.CONVENE, _("Convene"), status, _done_if(is_convened))
 
-    if meeting.postponements:
+    if meeting.to_send_count:
+        status = _("to confirm")
+    elif meeting.postponements:
         status = _("for the date of {date}", date=format_short_day_month(meeting.postponements[-1].planned_on))
     else:
         status = pgettext("convocation", "not recorded")
@@ -125,7 +127,7 @@ def _format_convocation_status(meeting: MeetingDetail, is_convened: bool) -> str
     if meeting.sending_id:
         return _("sending under way")
     if meeting.to_send_count:
-        return _("{count} to send", count=meeting.to_send_count)
+        return ngettext("{count} to send", "{count} to send", meeting.to_send_count)
     if meeting.unconvened:
         return _("{count} more", count=len(meeting.unconvened))
     if not meeting.shows_deadline:

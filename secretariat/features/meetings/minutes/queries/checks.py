@@ -9,7 +9,7 @@ from functools import partial
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.minutes.queries.attendance_facts import MeetingAttendance
 from secretariat.features.meetings.minutes.queries.vote_facts import load_votes
 from secretariat.features.meetings.minutes.rows import MinutesIssue
@@ -90,6 +90,13 @@ def _iter_contradictions(
         if vote.quorum is not None and not vote.quorum.is_reached and not lacks_quorum:
             yield MinutesIssue(text=_("“{title}” was voted without a quorum.", title=title), target=vote.key)
 
+    if detail.to_send_count and not detail.convocation_channel:  # The opening names only what was confirmed.
+        text = ngettext(
+            "The convocation of one member is not marked as sent.",
+            "The convocations of {count} members are not marked as sent.",
+            detail.to_send_count,
+        )
+        yield MinutesIssue(text=text, target="mailing")
     if warning := format_notice_warning(detail):
         yield MinutesIssue(text=warning, target="convocation")
 

@@ -21,6 +21,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.board_dialog import format_members_question, open_board_dialog
+from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.minutes.rows import MinutesPage
 from secretariat.features.meetings.minutes.rules.marked_lines import DECISION_MARK, TODO_MARK, TodoLine, read_todos
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
@@ -350,6 +351,9 @@ class MinutesView(Panel):
                 self.attendance_requested.emit()
             case "convocation":
                 self.passages.edit_convocation()
+            case "mailing" if self._loaded is not None:
+                mailings = self._loaded.meeting.mailings
+                self._context.go_to(MailingRoute(next(mailing.id for mailing in mailings if mailing.has_unsent)))
             case "text":
                 self.text.setFocus()
             case _:
