@@ -22,6 +22,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.registry import get_features
 from secretariat.db.store import Store
+from secretariat.features.association.rules import MeetingKind
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.dashboard.handover import prepare_handover
 from secretariat.features.dues.commands import RecordPayment
@@ -31,12 +32,14 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.templates import build_template_sample, list_letter_templates
+from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.members.models import College
 from secretariat.features.projects.service import ProjectsService
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.document_text import english_screens, extract_lines, read_document_lines
+from tests.helpers.services.holding import name_chair
 from tests.helpers.shifted_clock import TESTS_START
 
 YEAR = TESTS_START.year
@@ -169,6 +172,15 @@ def test_every_letter_and_email_is_the_same_with_english_screens(
         return lines
 
     assert_same_in_both_languages(request.getfixturevalue(source), tmp_path, write_mail)
+
+
+def test_draft_minutes_are_shown_in_french_with_english_screens(small_demonstration: Path, tmp_path: Path) -> None:
+    def read_opening(app: Application) -> list[str]:
+        meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=LAST_DAY))
+        name_chair(app, meeting_id, *app.minutes.page(meeting_id).people[:2])
+        return [sentence.text for sentence in app.minutes.page(meeting_id).opening]
+
+    assert_same_in_both_languages(small_demonstration, tmp_path, read_opening)
 
 
 def test_an_action_stores_french_and_reports_in_english(app: Application) -> None:

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import document_language
 from secretariat.core.text_normalization import name_key
 from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.statement_cache import find_record_by
@@ -55,6 +56,7 @@ def _starts_with_civility(name: str) -> bool:
 class ParticipantNames:
     """Load and format the names of everyone that a meeting's minutes may mention."""
 
+    @document_language()
     def __init__(
         self, session: Session, meeting: Meeting, roll: Iterable[RollEntry], attendance: Sequence[Attendance]
     ) -> None:
