@@ -64,14 +64,15 @@ def write_grid_sheets(
 
 
 def _fill_page(pdf: PdfWriter, sheet: GridSheet) -> tuple[Block, ...]:
-    """Lay out a sheet in the largest type that breaks no word and needs one page, or else in its own size."""
+    """Lay out a sheet in the largest type that breaks no word or row and needs one page, or else in its own size."""
     room = (pdf.new_canvas().width - 2 * MARGIN) / len(sheet.columns)
     texts = [column.title for column in sheet.columns] + [text for row in sheet.rows for cell in row for text in cell]
     words = {word for text in texts for word in text.replace("\n", " ").split(" ")}
     widest = max(measure_text(word, Face.SEMIBOLD, 1.0) for word in words) / MM + 2 * _INSET_PER_POINT
 
     def fits(blocks: Sequence[Block]) -> bool:
-        return len(paginate_document(pdf, blocks)) == 1
+        # A very tall row is cut into several strips, which the grid would rule off from each other.
+        return len(blocks[1].strips) == len(sheet.rows) and len(paginate_document(pdf, blocks)) == 1
 
     sizes = range(min(_LARGEST_SIZE, int((room - 0.2) / widest)), int(sheet.size), -1)
     size = next((size for size in sizes if fits(_build_blocks(pdf, sheet, size, _PADDINGS[-1]))), sheet.size)

@@ -1,5 +1,6 @@
 """Test the teachers' lists and the timetable."""
 
+from dataclasses import replace
 from datetime import date
 from io import BytesIO
 
@@ -136,3 +137,14 @@ def test_a_timetable_of_few_classes_is_set_in_large_type_on_one_page(club: Dance
     )
     assert page_count == 1
     assert sizes["Jazz"] >= 20
+
+
+def test_large_type_never_splits_a_lesson_over_two_rows(club: DanceClub) -> None:
+    teacher = "Marie-Christine de La Roche et Jean-Baptiste Saint-André, avec les élèves du conservatoire"
+    days = [replace(MONDAY, weekday=day, place=f"Gymnase du collège Albert-Camus, salle {day}") for day in range(4)]
+    save_jazz(club, slots=tuple(days), teacher=teacher)
+    target = BytesIO()
+
+    write_timetable(target, club.app.association.letterhead(), club.app.service(ClassService).classes())
+
+    assert " ".join(" ".join(extract_lines(target.getvalue())).split()).count(teacher) == 4
