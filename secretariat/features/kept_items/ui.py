@@ -28,8 +28,8 @@ from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 _COLUMNS = (
-    TableColumn(key="area", title=lambda: _("Origin"), kind="muted", width=150, min_width=90),
-    TableColumn(key="title", title=lambda: _("Title"), kind="strong", width=300, min_width=160, stretch=3),
+    TableColumn(key="area", title=lambda: _("Origin"), kind="muted", width=120, min_width=90),
+    TableColumn(key="title", title=lambda: _("Title"), kind="strong", width=300, min_width=140, stretch=3),
     TableColumn(key="people", title=lambda: _("Person"), width=160, min_width=100, stretch=1),
     TableColumn(
         key="dated_on",
@@ -64,7 +64,7 @@ class KeptItemsSection(SettingsSection):
             Qt.TextInteractionFlag.TextSelectableByMouse | Qt.TextInteractionFlag.TextSelectableByKeyboard
         )
         for part in (self.view, self.text):  # they shrink rather than push the buttons out
-            part.setMinimumHeight(110)
+            part.setMinimumHeight(80)
             part.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
 
         self.copy_button = button(_("Copy the text"), icon="copy", on=self._copy_text)

@@ -7,7 +7,7 @@ from functools import cached_property, partial
 from typing import Any, TypeVar
 
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QHideEvent, QShowEvent
+from PySide6.QtGui import QHideEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import _, pgettext
@@ -40,6 +40,7 @@ from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKind, R
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.design_tokens import ButtonKind
+from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
@@ -112,6 +113,7 @@ class TransactionsPage(Page):
     def _add_list(self, book_list: L) -> L:
         add_page(self._stack, book_list)
         self._built_lists.append(book_list)
+        book_list.pane.side.currentChanged.connect(self._show_summary_if_room)
         if self.book is not _UNLOADED_BOOK:
             book_list.show_book()
         return book_list
@@ -188,10 +190,20 @@ class TransactionsPage(Page):
 
     def _show_current_list(self) -> None:
         self._stack.setCurrentWidget(self.current_list)
+        self._show_summary_if_room()
         self.cleared_balance.setVisible(self.current_list is self.transactions)
         for key, buttons in self._list_buttons.items():
             for list_button in buttons:
                 list_button.setVisible(key == self.choice.current())
+
+    def _show_summary_if_room(self) -> None:
+        """Give the height of the balances to a form that is open in a short page."""
+        has_form = any(shown is self._stack.currentWidget() and shown.pane.form() for shown in self._built_lists)
+        self.summary.setHidden(has_form and self.height() < COMPACT_HEIGHT)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._show_summary_if_room()
 
     def _keep_choices(self, choices: BookChoices) -> None:
         self.choices = choices

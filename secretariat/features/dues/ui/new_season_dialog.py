@@ -26,6 +26,10 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.result_strip import ResultStrip
+from secretariat.ui.widgets.wrapped_checkbox import WrappedCheckBox
+
+_WIDTH_WITH_DISCOUNTS = 1000
+_DISCOUNT_TEXT_WIDTH = 240  # a third of that width, less the margins, the tick and a scroll bar
 
 
 def name_season(season: SeasonDraft) -> str:
@@ -63,7 +67,7 @@ class NewSeasonDialog(ModalDialog):
         )
         title = name_season(season) if season.is_over else _("New season {year}", year=period.label)
 
-        super().__init__(parent, title, dates, size=QSize(1000 if season.discounts else 680, 620))
+        super().__init__(parent, title, dates, size=QSize(_WIDTH_WITH_DISCOUNTS if season.discounts else 680, 620))
         self._context = context
         self.accepted.connect(lambda: context.go_to(CampaignYearRoute(period.year)))
 
@@ -78,13 +82,20 @@ class NewSeasonDialog(ModalDialog):
         rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
         columns = row((ScrollColumn(rates), 2), spacing=16)
 
-        # Below the rates, the discounts would be out of sight.
-        self.discount_boxes = {entry.party_id: _build_discount_box(entry, season) for entry in season.discounts}
+        # Below the rates, the discounts would be out of sight. Beside them, they would squeeze a narrow dialog.
+        is_narrow = parent.window().width() < _WIDTH_WITH_DISCOUNTS
+        text_width = _DISCOUNT_TEXT_WIDTH * (2 if is_narrow else 1)
+        self.discount_boxes = {
+            entry.party_id: _build_discount_box(entry, season, text_width) for entry in season.discounts
+        }
         if self.discount_boxes:
             discounts = Panel("surface", margins=(0,), spacing=2)
             heading = label(_("Discounts to keep in {year} and afterwards", year=period.label), "strong", wrap=True)
             discounts.add(heading, *self.discount_boxes.values(), None)
-            columns.addWidget(ScrollColumn(discounts), 1)
+            if is_narrow:
+                rates.content.insertWidget(0, discounts)
+            else:
+                columns.addWidget(ScrollColumn(discounts), 1)
 
         note = ResultStrip("info", *_describe_opening(season))
         fill_layout(self.body, (columns, 1), self.prices.strip, note)
@@ -136,8 +147,8 @@ class NewSeasonDialog(ModalDialog):
             super().reject()
 
 
-def _build_discount_box(entry: RenewableDiscount, season: SeasonDraft) -> QCheckBox:
-    box = _build_box(join_details(entry.name, format_discount(entry.discount, season.currency)))
+def _build_discount_box(entry: RenewableDiscount, season: SeasonDraft, text_width: int) -> QCheckBox:
+    box = WrappedCheckBox(join_details(entry.name, format_discount(entry.discount, season.currency)), text_width)
     box.setChecked(entry.is_proposed)
     return box
 

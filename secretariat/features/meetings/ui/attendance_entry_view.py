@@ -156,7 +156,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         marks = self._build_marks()
 
         self.guest = PersonNameEdit(_("Name of a guest or other person"))
-        with_accessible_name(self.guest, self.guest.placeholderText(), width=248)
+        with_accessible_name(self.guest, self.guest.placeholderText(), min_width=160, max_width=248)
         self.lists_names = QCheckBox(_("List the names in the minutes"))
         self.lists_names.clicked.connect(self._set_names_listed)
         self.counts_video = QCheckBox(_("Count the members on video for the quorum"))
@@ -165,7 +165,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.quorum_label = label("", wrap=True)
         self.stay_button = button(_("Arrival or departure…"), on=self._edit_stay)
         guest_row = row(
-            self.guest,
+            (self.guest, 100),
             button(_("Add as present"), icon="plus", on=self._add_guest),
             None,
             self.lists_names,

@@ -7,6 +7,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, TypeVar
 
 from PySide6.QtCore import QObject, QPoint, Qt
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
@@ -47,6 +48,7 @@ from secretariat.features.meetings.ui.page_data import (
 )
 from secretariat.features.meetings.ui.prefecture_pack_dialog import open_prefecture_pack_dialog
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
+from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
@@ -76,6 +78,7 @@ P = TypeVar("P", bound="MeetingSubview | MinutesView")
 E = TypeVar("E", bound=FormPanel)
 
 _MIN_DETAIL_WIDTH = 640
+_MIN_WIDTH_BESIDE_ATTENDANCE = 1180  # in a narrower page, the list of meetings would squeeze its buttons
 
 
 class MeetingsPage(Page, ScanHandler):
@@ -373,7 +376,7 @@ class MeetingsPage(Page, ScanHandler):
     def _on_subview_changed(self, _index: int) -> None:
         """Give the whole tab to the minutes editor, and ignore its autosaves, or the ticks, in the other queries."""
         is_writing = isinstance(self.right.currentWidget(), MinutesView)
-        self.list.setHidden(is_writing)
+        self._show_list_if_room()
         # These views bring their own header, and need the height.
         self.header.setHidden(isinstance(self.right.currentWidget(), (MinutesView, MeetingSubview)))
 
@@ -386,6 +389,14 @@ class MeetingsPage(Page, ScanHandler):
             live.is_already_shown = self._is_hidden_change
             if was_writing or was_ticking:
                 live.refresh()
+
+    def _show_list_if_room(self) -> None:
+        is_narrow = self.width() < theme.current().px(_MIN_WIDTH_BESIDE_ATTENDANCE)
+        self.list.setHidden(self._is_showing("minutes") or (is_narrow and self._is_showing("attendance")))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._show_list_if_room()
 
     def _is_hidden_change(self, changes: Changes) -> bool:
         if self._is_ticking:

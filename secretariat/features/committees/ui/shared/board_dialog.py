@@ -121,6 +121,7 @@ class BoardForm(BoardTable):
 
     def _add_person(self, row: str, name: QWidget) -> None:
         civility = ComboField([(text, text) for text in self._civilities])
+        civility.setMinimumContentsLength(2)  # a narrow table needs the room for the office
         first_index = len(self.fields)
         self.add_row(
             row,

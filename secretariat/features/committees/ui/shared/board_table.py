@@ -15,6 +15,8 @@ from secretariat.features.committees.rules import format_offices_title
 from secretariat.features.committees.ui.shared.board_fields import OfficeField, SegmentedField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
+_MIN_OFFICE_WIDTH = 132
+
 
 @document_language()
 def format_line_office(line: BoardLine, civility: str) -> str:
@@ -61,7 +63,9 @@ class BoardTable(FormWidget):
         cells = [("person", _("Name"), name, 3 if self.organisations else 4), *others[:-1]]
         if self.organisations:
             cells.append(("organisation", _("Represents"), organisation, 2))
-        cells.append(("office", pgettext("mandate", "Position"), OfficeField(), 2 if self.organisations else 3))
+        office = OfficeField()
+        office.setMinimumWidth(_MIN_OFFICE_WIDTH)
+        cells.append(("office", pgettext("mandate", "Position"), office, 2 if self.organisations else 3))
         cells += [("seat", _("Sits on"), seat, 3), others[-1]]
 
         self._next_line()

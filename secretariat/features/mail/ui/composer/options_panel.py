@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections import Counter
 from collections.abc import Collection, Sequence
 from itertools import islice
@@ -33,28 +32,13 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.field_row import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, SectionTitle
+from secretariat.ui.widgets.wrapped_checkbox import WrappedCheckBox
 
 OPTIONS_WIDTH = 304
 _ENCLOSURE_TEXT_WIDTH = OPTIONS_WIDTH - 80  # less the margins, the tick and a scroll bar
 _MAX_NAMES = 4
 _MAX_TOOLTIP_LINES = 20
 _SIGNS = {"ok": "checkcircle", "wait": "clock", "warn": "alert"}
-
-
-class _WrappedCheckBox(QCheckBox):
-    """Break a text that would widen the panel into lines. The accessible name keeps it in one piece."""
-
-    def __init__(self, text: str) -> None:
-        super().__init__()
-        self.setAccessibleName(text)
-        self.ensurePolished()
-
-        lines = [text]
-        length = len(text)
-        while any(self.fontMetrics().horizontalAdvance(line) > _ENCLOSURE_TEXT_WIDTH for line in lines):
-            length -= 1
-            lines = textwrap.wrap(text, length)
-        self.setText("\n".join(lines).replace("&", "&&"))
 
 
 class SendChecklistItem(QWidget):
@@ -214,7 +198,7 @@ class ComposerOptionsPanel(QFrame):
             self._add_enclosure(enclosure, is_ticked=enclosure.key in keys)
 
     def _add_enclosure(self, enclosure: Enclosure, *, is_ticked: bool) -> None:
-        box = self._boxes[enclosure.key] = _WrappedCheckBox(enclosure.label)
+        box = self._boxes[enclosure.key] = WrappedCheckBox(enclosure.label, _ENCLOSURE_TEXT_WIDTH)
         box.setChecked(is_ticked)
         box.toggled.connect(lambda _on: self.enclosures_changed.emit())
 
