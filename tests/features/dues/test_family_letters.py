@@ -113,6 +113,16 @@ def test_letters_that_ask_for_money_have_no_line_for_a_free_class(app: Applicati
         assert " 0,00 €" not in read_paper(letters)
 
 
+def test_letters_that_ask_for_money_have_no_line_for_a_free_rate(app: Application) -> None:
+    club = LicenceClub(app, is_per_household=False)
+    app.dues.save_rates([replace(rate, amount=Decimal(0)) for rate in app.dues.rates()])
+    club.add_sisters()
+    app.store.clock.instant += timedelta(days=31)
+
+    for letters in (app.dues_letters.prepare_reminders(), app.dues_letters.prepare_renewals(2027)):
+        assert " 0,00 €" not in read_paper(letters)
+
+
 def test_the_receipt_of_a_familys_payment_names_all_the_children(app: Application) -> None:
     club = LicenceClub(app, is_per_household=False)
     lou, mia = club.add_sisters()

@@ -114,6 +114,41 @@ def test_a_pupil_who_must_choose_a_class_is_told_her_whole_advance(app: Applicat
     assert "Vous avez versé 115,00 € d’avance" in text
 
 
+@pytest.mark.parametrize(("credit", "is_offered"), [(369, False), (370, True)])
+def test_a_credit_offers_to_renew_only_if_it_pays_the_whole_due(
+    app: Application, credit: int, is_offered: bool
+) -> None:
+    club = DanceClub(app)
+    payment = RecordPayment(party_id=club.bea, paid_on=app.today, amount=Decimal(credit), keep_credit=True)
+    app.dues.record_payment(payment)
+    club.open_next_season()
+
+    assert bool(app.dues.season_list(2027).list_credit_holders()) is is_offered
+
+
+def stop_beas_only_activity(app: Application) -> DanceClub:
+    """Leave Bea with her rate of 20 and a credit of 90 from her stopped class, then open the next season."""
+    club = DanceClub(app)
+    club.change_bea(stop=club.licence, lowerings={club.licence: Decimal(0)})
+    club.change_bea(stop=club.jazz, lowerings={club.jazz: Decimal(90)})
+    club.open_next_season()
+    return club
+
+
+def test_the_credit_of_a_pupil_left_without_a_class_does_not_offer_to_renew_her(app: Application) -> None:
+    stop_beas_only_activity(app)
+
+    assert not app.dues.season_list(2027).list_credit_holders()
+
+
+def test_a_letter_of_one_line_deducts_the_credit_that_it_announces(app: Application, tmp_path: Path) -> None:
+    club = stop_beas_only_activity(app)
+
+    text = read_letter(app.dues_letters.prepare_renewals(2027), club.bea, tmp_path)
+
+    assert "Montant versé d’avance −90,00 €" in text
+
+
 def test_each_household_is_invited_once_with_its_amount(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
     assert not app.dues_letters.prepare_renewals(2026).addressees
 

@@ -94,9 +94,15 @@ def build_shares_table(
     )
 
 
-def drop_free_activities(shares: Iterable[NamedShare]) -> list[NamedShare]:
-    """Return the lines of a due without the activities that cost nothing."""
-    return [share for share in shares if share.amount or share.activity_id is None]
+def drop_free_lines(shares: Sequence[NamedShare]) -> list[NamedShare]:
+    """Return the lines of a due without the free activities, nor the free rate of somebody who pays for an activity."""
+    paying_ids = {share.party_id for share in shares if share.amount and share.activity_id is not None}
+
+    def is_dropped(share: NamedShare) -> bool:
+        is_free_rate = share.kind is ShareKind.RATE and not share.price
+        return share.activity_id is not None or (is_free_rate and share.party_id in paying_ids)
+
+    return [share for share in shares if share.amount or not is_dropped(share)]
 
 
 def separate_discounts(shares: Sequence[NamedShare]) -> list[NamedShare]:
@@ -133,7 +139,7 @@ def build_owed_shares_table(
     has_several_years = len({due.year for due in dues}) > 1
     lines = []
     for due in dues:
-        for share in separate_discounts(drop_free_activities(shares[due.id])):
+        for share in separate_discounts(drop_free_lines(shares[due.id])):
             label = f"{share.label}, {due.label}" if has_several_years else share.label
             if due.invoice:
                 label += f" ({_format_reference(due)})"

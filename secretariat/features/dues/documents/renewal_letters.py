@@ -14,7 +14,7 @@ from secretariat.features.dues.documents.letter_blocks import (
     build_enrolment_link,
     build_payment_instructions,
     build_shares_table,
-    drop_free_activities,
+    drop_free_lines,
     separate_discounts,
 )
 from secretariat.features.dues.documents.renewal_base import RenewalCorrespondence
@@ -62,7 +62,7 @@ class RenewalLetters(RenewalCorrespondence):
         ), names
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
-        """Build the table of the lines if there are several, or the payment instructions."""
+        """Build the table of the lines if there are several or a deduction, or the payment instructions."""
         association = self.stationery.association
         dues = self._list_dues(addressee)
         credit = self._sum_credit(dues)
@@ -73,10 +73,10 @@ class RenewalLetters(RenewalCorrespondence):
 
         shares = []
         for due in dues:
-            shares += separate_discounts(drop_free_activities(self.shares[due.party_id]))
+            shares += separate_discounts(drop_free_lines(self.shares[due.party_id]))
         if family_discount := self._sum_family_discount(dues):
             shares.append(_build_family_discount_line(dues, family_discount))
-        if placeholder == SHARES_TABLE and (len(shares) > 1 or arrears):
+        if placeholder == SHARES_TABLE and (len(shares) > 1 or arrears or credit):
             deductions = [(_("Amount paid in advance"), credit), (_("Previous dues"), -arrears)]
             table = build_shares_table(shares, association.currency, deductions)
             if not classless_names or not table.total:

@@ -42,7 +42,7 @@ class SeasonMemberRow(Struct, frozen=True, kw_only=True):
     expected: Decimal
     earlier: Decimal
     credit: Decimal
-    is_credit_reserved: bool = False
+    is_prepaid: bool = False  # her credit would pay her whole renewal
 
     # These are the same for all who share a due.
     earlier_dues: tuple[DueRow, ...]
@@ -140,10 +140,8 @@ class SeasonList(Struct, frozen=True, kw_only=True):
         return self.totals.currency
 
     def list_credit_holders(self) -> list[SeasonMemberRow]:
-        """List the members to renew whose credit would go to their due."""
-        return [
-            member for member in self.rows if member.credit and member.is_to_renew and not member.is_credit_reserved
-        ]
+        """List the members to renew whose credit would pay their whole due."""
+        return [member for member in self.rows if member.is_prepaid and member.is_to_renew]
 
 
 class SeasonTotals(Struct, frozen=True, kw_only=True):
