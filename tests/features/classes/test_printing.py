@@ -61,6 +61,23 @@ def test_an_adult_is_listed_with_her_own_phone(club: DanceClub) -> None:
     )
 
 
+@pytest.mark.parametrize(("mobile", "parent"), [("", "Sophie Martin"), ("0639980002", "")])
+def test_a_pupil_who_turns_18_keeps_his_parents_phone_until_he_has_one(
+    club: DanceClub, mobile: str, parent: str
+) -> None:
+    hugo = add_person(club.app, "Hugo Abel", born_on=date(2009, 2, 1), activity_ids=(club.jazz,), mobile=mobile)
+    club.app.members.set_guardian(hugo, NewGuardian(first_name="Sophie", last_name="Martin", phone="0639980001"))
+    club.go_to(date(2027, 2, 2))
+
+    pupil = load_jazz_list(club).pupils[0]
+
+    assert (pupil.age, pupil.parent, pupil.phone) == (
+        18,
+        parent,
+        format_phone("+33639980002" if mobile else "+33639980001"),
+    )
+
+
 def test_a_list_adds_the_notes_or_a_custom_field_on_request(club: DanceClub) -> None:
     field_id = club.app.members.save_custom_field(SaveCustomField(name="Ceinture"))
     add_child(club, notes="asthme <b>", extra={"Ceinture": "jaune"})

@@ -304,10 +304,18 @@ class FamilyDirectory:
         """Return the name of a child's parent and the phone at which to try her, or None if no parent is known.
 
         As in the list of members, that phone may be on the record of the child or of a sibling. It may be empty.
+        A child who has come of age keeps her guardian's phone until she has one.
         """
         subject = self._living.get(party_id)
-        if subject is None or not self._is_child(subject):
+        if subject is None:
             return None
+        if not self._is_child(subject):
+            guardian = self._find_guardian(subject)
+            if guardian is None or subject.party.mobile or subject.party.phone:
+                return None
+            guardian_phone = guardian.party.mobile or guardian.party.phone
+            return (guardian.party.name, guardian_phone) if guardian_phone else None
+
         readers, address_owners = self._find_readers(subject)
         if not readers:
             return None
