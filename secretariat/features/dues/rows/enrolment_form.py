@@ -89,6 +89,7 @@ class LoweringQuestion(Struct, frozen=True, kw_only=True):
         highest_cost: The largest sum that may be typed for each pupil.
         weeks: The weeks that each does not take between ``first_on`` and ``last_on``; None if they differ.
         chosen_amount: What the user's answer takes off; None without an answer.
+        kept_cost: The part of ``cost`` that is still charged for a class that was stopped and is resumed.
         is_optional: The class is simply added, so it costs its whole price unless the user says otherwise.
     """
 
@@ -103,6 +104,7 @@ class LoweringQuestion(Struct, frozen=True, kw_only=True):
     first_on: date
     last_on: date
     chosen_amount: Decimal | None
+    kept_cost: Decimal = ZERO
     is_optional: bool = False
 
 

@@ -27,6 +27,7 @@ from secretariat.features.dues.rules.class_changes import (
     Lowering,
     LoweringAnswer,
     LoweringChoice,
+    compute_lowered_cost,
     count_weeks_off,
     find_stops,
     find_substitute_ids,
@@ -49,6 +50,7 @@ class _PupilChange(Struct, frozen=True, kw_only=True):
     party_id: int
     change: ClassChange
     cost: Decimal
+    kept_cost: Decimal
     weeks: Lowering
     first_on: date
     last_on: date
@@ -147,6 +149,7 @@ class ClassChanges:
                 pupil_count=len(pupils),
                 cost=sum((pupil.cost for pupil in pupils), ZERO),
                 highest_cost=max(pupil.cost for pupil in pupils),
+                kept_cost=sum((pupil.kept_cost for pupil in pupils), ZERO),
                 weeks_amount=self._sum_lowerings(pupils, LoweringChoice.WEEKS),
                 weeks=first.weeks if has_same_weeks else None,
                 first_on=first.first_on,
@@ -222,11 +225,13 @@ class ClassChanges:
                     # An agreed total does not follow the prices, so neither does its share.
                     cost = agreed_costs[key]
                     weeks = replace(weeks, amount_off=weeks.compute(cost, self._currency))
+                is_resumed = bool(earlier) and not change.is_stop
                 pupils.append(
                     _PupilChange(
                         party_id=party_id,
                         change=change,
                         cost=cost,
+                        kept_cost=compute_lowered_cost(cost, earlier, self._currency) if is_resumed else ZERO,
                         weeks=weeks,
                         first_on=first_on,
                         last_on=last_on,

@@ -132,6 +132,19 @@ def test_a_stop_shows_each_answer_with_its_amount_and_is_not_saved_without_one(c
     assert club.renewal() == 20 + 50
 
 
+def test_one_click_keeps_the_total_of_a_pupil_who_changes_class(club: DanceClub, screen: Screen) -> None:
+    for stopped_id, started_id in ((club.jazz, club.eveil), (club.eveil, club.jazz)):
+        dialog = screen.open_first_member()
+        screen.click(get_choices(dialog).activities.boxes[stopped_id])
+        assert not dialog.lowerings.keep_total.isVisible()
+        screen.click(get_choices(dialog).activities.boxes[started_id])
+        screen.click(dialog.lowerings.keep_total)
+        screen.click(dialog.record)
+
+        assert club.asked() == {2026: 370}
+        assert started_id in load_enrolment(club.app, club.bea, 2026).activities
+
+
 def test_a_refund_takes_the_date_typed_instead_of_today(club: DanceClub, screen: Screen) -> None:
     dialog = screen.open_first_member()
     screen.click(get_choices(dialog).activities.boxes[club.jazz])

@@ -1,6 +1,7 @@
 """Ask, in the form of an enrolment, by how much the due is lowered for each class that is stopped or started."""
 
 from collections.abc import Sequence
+from decimal import Decimal
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QRadioButton, QWidget
@@ -11,7 +12,7 @@ from secretariat.core.money import Currency
 from secretariat.features.dues.rows.enrolment_form import LoweringQuestion
 from secretariat.features.dues.rules.class_changes import LoweringAnswer, LoweringChoice
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.ui.widgets.basic_controls import column, label, row, with_accessible_name
+from secretariat.ui.widgets.basic_controls import button, column, label, row, with_accessible_name
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _AMOUNT_WIDTH = 110
@@ -93,6 +94,11 @@ class LoweringBox(QWidget):
             return LoweringChoice.WEEKS
         return self.amount.value() if self.other.isChecked() else None
 
+    def set_sum(self, amount: Decimal) -> None:
+        """Choose to deduct a sum for each pupil."""
+        self.amount.set_value(amount or None)
+        (self.other if amount else self.nothing).setChecked(True)
+
     def _choose_typed(self) -> None:
         self.other.setChecked(True)
         self.changed.emit()
@@ -107,8 +113,11 @@ class LoweringsField(QWidget):
         super().__init__()
         self._currency = currency
         self.boxes: dict[int, LoweringBox] = {}
+        self._even_sums: dict[int, Decimal] = {}
         self._column = column(spacing=10)
-        self.setLayout(self._column)
+        self.keep_total = button(_("Change class and keep the same total"), "link", compact=True, on=self._keep_total)
+        self.setLayout(column(row(self.keep_total, None), self._column, spacing=4))
+        self.keep_total.hide()
 
     def show_questions(self, questions: Sequence[LoweringQuestion]) -> None:
         """Show these questions only. The answer to one that is no longer asked is forgotten."""
@@ -126,6 +135,14 @@ class LoweringsField(QWidget):
                 box.changed.connect(self.value_changed)
             self.boxes[question.activity_id].show_question(question)
 
+        self._even_sums = _compute_even_sums(questions)
+        self.keep_total.setVisible(bool(self._even_sums))
+
+    def _keep_total(self) -> None:
+        for activity_id, amount in self._even_sums.items():
+            self.boxes[activity_id].set_sum(amount)
+        self.value_changed.emit()
+
     @property
     def sets_amount(self) -> bool:
         """Return whether an answer is needed or was given, so that no total may be typed beside it."""
@@ -135,3 +152,16 @@ class LoweringsField(QWidget):
         """Return the answers given so far, by activity id."""
         answers = {activity_id: box.read_answer() for activity_id, box in self.boxes.items()}
         return {activity_id: answer for activity_id, answer in answers.items() if answer is not None}
+
+
+def _compute_even_sums(questions: Sequence[LoweringQuestion]) -> dict[int, Decimal]:
+    """Return by activity id the deductions that keep the total of a pupil who changes class; else nothing.
+
+    The cost of the weeks left follows her to the new class, so that stopping that one gives back its share.
+    """
+    if [(question.is_stop, question.pupil_count) for question in questions] != [(True, 1), (False, 1)]:
+        return {}
+    stop, start = questions
+    rise = start.cost - start.kept_cost
+    moved = min(stop.weeks_amount, rise)
+    return {stop.activity_id: moved, start.activity_id: rise - moved}
