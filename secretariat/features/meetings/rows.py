@@ -338,6 +338,7 @@ class RecipientRow(Struct, frozen=True, kw_only=True):
     organisation_id: int | None = None
     organisation: str = ""
     counts_without_vote: bool = False
+    is_signer: bool = True  # False if an organisation's mail goes to somebody other than its representative
     facts: tuple[Any, ...] = ()  # values of the optional member merge fields
     family: FamilyMail | None = None
     departure: Reason | None = None  # how a committee member has left by the meeting, although her mandate runs

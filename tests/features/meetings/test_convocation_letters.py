@@ -17,8 +17,8 @@ from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import InvalidTemplateError
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
-from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules.members import State
+from secretariat.features.members.commands import AddContact, ChangeState, NewContact
+from secretariat.features.members.rules.members import ContactRoleKind, State
 from secretariat.pdf.letter_content import Letter, LetterLink, LetterList, LetterParagraphs
 from secretariat.pdf.letter_to_email import render_letter_text
 from tests.helpers.proofreading import proofread_letter
@@ -213,6 +213,19 @@ def test_edited_body_is_used_in_the_email_and_the_pdf(app: Application) -> None:
     assert "Voici" in text_of(
         BytesIO(changed.build_enclosures(find_addressee(changed, "Abeille"), ["convocation"])[0].content)
     )
+
+
+def test_proxy_form_does_not_name_a_reader_who_is_not_the_representative(app: Application) -> None:
+    sample = prepare(app)
+    reader = NewContact(last_name="Accueil", email="accueil@example.org", roles=(ContactRoleKind.CONVOCATIONS,))
+    app.members.add_contact(AddContact(organisation_id=sample.members["Abeille"], contact=reader))
+    letters = app.meetings.convocation_letters(sample.meeting_id)
+
+    def read_form(name: str) -> str:
+        return text_of(BytesIO(letters.build_enclosures(find_addressee(letters, name), ["convocation"])[0].content))
+
+    assert "Je soussigné(e) ………" in read_form("Abeille")
+    assert "Je soussignée Odette ROY" in read_form("Doyenne")
 
 
 def test_meeting_without_a_place_cannot_be_convened(app: Application) -> None:

@@ -191,6 +191,8 @@ class ConvocationBuilder:
         # The member signs the proxy form, or else the child's guardian does.
         # The merge field ``e`` is the ending that makes a French word agree with the signer.
         values = {**values, "e": format_gender_ending([row.civility])}
+        if not row.is_signer:
+            values = {**values, "giver": DOTTED_LINE, "e": "(e)"}
         if (guardian_note := find_guardian_note(row.reasons)) is not None:
             _message, note_values = guardian_note
             guardian = note_values.get("name")

@@ -209,6 +209,7 @@ def _build_recipient(
         may_vote=entry is not None and entry.may_vote,
         reasons=reasons,
         counts_without_vote=counts_without_vote,
+        is_signer=not (reader.is_organisation and entry and entry.representative != reader.representative),
         facts=reader.facts,
         family=reader.family,
         is_candidate=is_candidate,
