@@ -641,6 +641,15 @@ def test_a_warning_given_by_an_earlier_import_is_not_repeated(importer: ListImpo
     assert "Anne Roy reste représentant titulaire" in line.warnings[0]
 
 
+def test_representative_who_stays_can_be_replaced_by_the_one_in_the_file(importer: ListImporter) -> None:
+    importer.import_lines("Société;Contact", "Alpha;Anne Roy")
+    (line,) = importer.import_lines("Société;Contact", "Alpha;Max Moulin").lines
+    assert line.is_held
+
+    importer.import_lines("Société;Contact", "Alpha;Léa Brun", choices={line.key: MemberImportAction.MERGE})
+    assert [row.name for row in importer["Alpha"].contacts if row.roles] == ["Léa Brun"]
+
+
 def test_a_section_title_does_not_change_the_state_of_an_existing_member(importer: ListImporter) -> None:
     importer.import_lines("Nom;Prénom;Ville", "Moreau;Denis;Pau")
     importer.import_lines("Nom;Prénom;Ville", "Adam;Lucie;Pau", "Cler;Tom;Pau", "Ont démissionné;;", "Moreau;Denis;Pau")

@@ -231,6 +231,22 @@ def _report_representative_change(change: MemberImportUpdate, contacts: Sequence
     elif before and names_other and not any(_find_contact(contact, (before,)) for contact in contacts):
         warning = _("{name} stays the representative, though the list names somebody else.", name=before.name)
         change.warnings.append(warning)
+        change.is_held |= not change.is_outdated
+
+
+def _is_successor(change: MemberImportUpdate, contact: NewContact, contacts: Sequence[NewContact]) -> bool:
+    """Return whether a new contact takes the place of the representative, who is not among the line's ``contacts``.
+
+    Unless the user says so, that takes a season's list, and a representative whom an earlier list had named.
+    """
+    people = change.member.contacts
+    before = _find_representative(people)
+    if before is None or change.is_outdated or ContactRoleKind.REPRESENTATIVE not in contact.roles:
+        return False
+    if _find_contact(contact, people) or any(_find_contact(other, (before,)) for other in contacts):
+        return False
+    is_accountant = ContactRoleKind.INVOICING in contact.roles
+    return change.prefers_file or (change.lists_enrolments and change.was_imported(before.name) and not is_accountant)
 
 
 def compare_contacts(change: MemberImportUpdate, contacts: Sequence[NewContact], with_roles: bool) -> None:
@@ -247,5 +263,5 @@ def compare_contacts(change: MemberImportUpdate, contacts: Sequence[NewContact],
         )
 
     for contact in contacts:
-        _compare_contact(change, contact, with_roles)
+        _compare_contact(change, contact, with_roles or _is_successor(change, contact, contacts))
     _report_representative_change(change, contacts)

@@ -13,6 +13,7 @@ from secretariat.core.structs import Struct
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.association.rules.statutory_dates import compute_membership_period
 from secretariat.features.member_import.club_columns import DUE_ROLES, PAID_ROLES, ColumnRole
+from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.rows import Difference
 from secretariat.features.member_import.understanding.column_summary import has_contact_detail_columns
 from secretariat.features.member_import.understanding.family_links import FamilyLinks, drop_relative_details
@@ -119,6 +120,7 @@ class MemberChanges:
             prefers_file=prefers_file,
             former=self._known.former,
             is_outdated=member.party_id in self._lines.outdated_ids,
+            lists_enrolments=self._lines.mapping.kind is ListKind.ENROLMENTS,
         )
         compare_with_member(
             draft,

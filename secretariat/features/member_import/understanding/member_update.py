@@ -47,6 +47,8 @@ class MemberImportUpdate(Struct):
     former: FormerIdentities | None = None
     is_outdated: bool = False
     """Whether the member is enrolled for a later season than the list's."""
+    lists_enrolments: bool = False
+    """Whether the file is a season's list of members, rather than any list of contacts."""
     replaces_contact_details: bool = False
     values: dict[str, Any] = msgspec.field(default_factory=dict)
     new_contacts: list[NewContact] = msgspec.field(default_factory=list)
