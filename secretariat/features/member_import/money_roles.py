@@ -14,6 +14,7 @@ from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.money_columns import MoneyColumn, MoneyColumnDetector, read_amount_column
 from secretariat.features.member_import.money_titles import TitleHint, is_dues_title, is_payment_status_column
 from secretariat.features.member_import.payment_details import (
+    DATE_CELL,
     MEANS_CELL,
     find_numbered_role,
     find_payer_role,
@@ -162,8 +163,10 @@ class MoneyRoles:
             if self._is_bare_date(position):
                 continue
             # Amounts that are only written where a payment has a date are those payments, not prices.
+            # A remark such as « relancé le 12/03 » is no date.
             lone = self._get_lone_amount()
-            if lone and self._list_filled_rows(lone.position) <= self._list_filled_rows(position):
+            dated_rows = {row for row, cells in enumerate(self._lines) if DATE_CELL.fullmatch(cells[position])}
+            if lone and self._list_filled_rows(lone.position) <= dated_rows:
                 lone.role = ColumnRole.PAYMENT
             else:
                 self._worded[position] = ColumnRole.PAID_MARK

@@ -17,7 +17,7 @@ from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.cells import are_mostly, is_paid_word
 
 MEANS_CELL = re.compile(r"(?i).*\b(?:ch[eè]?q|ch\b|esp|vir|vrt|cb\b|carte b|liquide|hello|paypal|pr[eé]l[eè]v|prlv)")
-_DATE_CELL = re.compile(
+DATE_CELL = re.compile(
     r"\d\d?[/.-]\d\d?\b.*|\d{4}-\d\d-\d\d.*|4\d{4}|(?:\d\d?(?:er)?[ -])?[^\W\d]{3,}\.?[ -]\d{2,4}|\d\d?[ -]\D{3,}"
 )
 _YEAR_CELL = re.compile(r"(?:19|20)\d\d(?: ?[-/–] ?(?:20)?\d\d)?|2\d ?[-/–] ?[23]\d")
@@ -50,7 +50,7 @@ def find_numbered_role(header: str, cells: Sequence[str], this_year: int) -> Col
     hint = find_title_hint(header)
     if _DATE_TITLE.search(title) and not has_other_subject(title):
         is_of_payment = re.search(TitleHint.PAID.value, title) or _DETAIL_TITLE.fullmatch(title)
-        return ColumnRole.PAYMENT_DATE if is_of_payment and any(map(_DATE_CELL.fullmatch, cells)) else None
+        return ColumnRole.PAYMENT_DATE if is_of_payment and any(map(DATE_CELL.fullmatch, cells)) else None
 
     names_cheque = _CHEQUE_TITLE.search(title) and not (has_other_subject(title) or title.startswith(("nb", "nombre")))
     if names_cheque and (hint is TitleHint.NOT_MONEY or are_mostly(_CHEQUE_NUMBER_CELL.fullmatch, cells)):
@@ -97,5 +97,5 @@ def find_worded_role(header: str, cells: Sequence[str]) -> ColumnRole | None:
 
 def _is_mark(cell: str) -> bool:
     """Return whether a cell under « Cotisation » may say who paid, unlike the name of a rate."""
-    is_dated = _DATE_CELL.fullmatch(cell) and not cell[0].isalpha()
+    is_dated = DATE_CELL.fullmatch(cell) and not cell[0].isalpha()
     return bool(is_tick(cell) or is_blank(cell) or is_paid_word(cell) or is_dated or MEANS_CELL.match(cell))
