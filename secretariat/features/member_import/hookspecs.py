@@ -235,6 +235,9 @@ class ListedPayments(Protocol):
     def orders(self) -> ListedOrders | None:
         """Return the reader of the orders, if the list is one of online orders."""
 
+    def add_tax(self, cells: Sequence[str]) -> Sequence[str]:
+        """Return a line's cells with the tax added to its amounts before tax. The other methods take such cells."""
+
     def read_price(self, cells: Sequence[str]) -> Decimal | None:
         """Return the amount asked of a member, if a column other than that of the payment gives it."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from secretariat.core.locale_formatting import format_first_few_names
 from secretariat.core.structs import Struct
@@ -24,6 +24,7 @@ class ImportedLines(Struct, frozen=True, kw_only=True):
         refs: The reference of each known or new member, by draft; see ``member_refs``.
         repeats: For each draft that repeats a member, the index of her first draft.
         outdated_ids: The party ids of the known members who are enrolled for a later season than the list's.
+        add_tax: Gives the cells of a line with the tax added to its amounts before tax.
     """
 
     table: ParsedTable
@@ -33,12 +34,19 @@ class ImportedLines(Struct, frozen=True, kw_only=True):
     refs: Mapping[int, int]
     repeats: Mapping[int, int]
     outdated_ids: frozenset[int]
+    add_tax: Callable[[Sequence[str]], Sequence[str]] | None = None
 
     def get_first_index(self, index: int) -> int:
         """Return the index of the first draft of the member that a draft stands for."""
         return self.repeats.get(index, index)
 
     def get_cells(self, index: int) -> Sequence[str]:
+        """Return the cells of a draft as they are read, which is with tax."""
+        cells = self.get_written_cells(index)
+        return self.add_tax(cells) if self.add_tax else cells
+
+    def get_written_cells(self, index: int) -> Sequence[str]:
+        """Return the cells of a draft as the file has them, to be shown or kept as text."""
         draft = self.drafts[index]
         return draft.cells or self.table.rows[draft.row].cells
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy.orm import Session
 
@@ -12,6 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_first_few_names, format_list, format_money
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.member_import.apply_import import save_person_lines
@@ -106,6 +108,8 @@ class MemberImporter:
         season = self._get_season()
         manual_edits = load_manual_edits(session, season)
         self.matched = MatchedMemberList(self.parsed, manual_edits, season.later_enrolled_ids, self._progress)
+        if self._dues:
+            self.matched.lines = replace(self.matched.lines, add_tax=self._dues.add_tax)
         self._lines = self.matched.lines
         self._refs = self._lines.refs
         self._party_ids = set(self._lines.party_ids.values())
@@ -268,7 +272,7 @@ class MemberImporter:
         rate_questions, activity_questions = self.prices.list_questions(self._links)
         headers = self._source.table.headers
         lines = [
-            self._lines.get_cells(index)
+            self._lines.get_written_cells(index)
             for index in (*self._refs, *self._lines.repeats)
             if not self._drafts[index].is_second
         ]
@@ -345,12 +349,19 @@ class MemberImporter:
                 report, season=replace(report.season, family_discount=self._loader.proposed_family_discount)
             )
 
-        other_rows = (self._lines.get_cells(index) for index, draft in enumerate(self._drafts) if draft.reasons)
+        others = [index for index, draft in enumerate(self._drafts) if draft.reasons]
+        other_rows = [self._lines.get_cells(index) for index in others]
         roles = dict(self._mapping.roles)
         if report.season.amount_column is not None:
             roles.setdefault(report.season.amount_column, ColumnRole.AMOUNT_DUE)
         stated = compute_stated_due(read_column_totals(other_rows), roles)
         if totals is None or stated is None or stated == totals.asked + totals.settled:
+            return report
+
+        # The tax is rounded once on the total row, but on each line in the dues.
+        is_taxed = other_rows != [self._lines.get_written_cells(index) for index in others]
+        rounding = Decimal(len(self._refs)).scaleb(-get_currency(self._source.currency).decimals) / 2
+        if is_taxed and abs(totals.asked + totals.settled - stated) <= rounding:
             return report
 
         note = _(

@@ -181,7 +181,7 @@ class ListedDues:
         """Keep cells such as « avec JP » in the notes, since a field « payé » would contradict the payments."""
         positions = sorted(columns)
         for index, draft in enumerate(self._drafts):
-            cells = self._lines.get_cells(index)
+            cells = self._lines.get_written_cells(index)
             used = results[index].columns if index in results else ()
             for position in positions:
                 self._lines.pop_extra(draft, position)
@@ -210,7 +210,7 @@ class ListedDues:
         table = self._source.table
         for index in self._previews.keys() & unrecorded.keys():
             party = unit.get(Party, resolve_ref(self._refs[self._lines.get_first_index(index)], new_ids))
-            cells = self._lines.get_cells(index)
+            cells = self._lines.get_written_cells(index)
             extra = {
                 self._mapping.get_extra_field_name(table, position): cells[position]
                 for position in self._previews[index].columns

@@ -12,8 +12,11 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.rate_matching import UnknownRatesError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
+from secretariat.features.members.rules.members import ContactRoleKind
 from tests.helpers import member_imports
 from tests.helpers.dues_sheets import format_dues
 
@@ -21,10 +24,12 @@ NAMES = ("Raison sociale", "Alto Bois", "Brio Vins", "Cap Métal")
 AMOUNTS = "Montant dû;Payé|400;400|800;|1200;200"
 
 
-def create_cluster(app: Application, *, has_scale: bool = True) -> None:
+def create_cluster(app: Application, *, has_scale: bool = True, taxation: Taxation | None = None) -> None:
     app.store.clock = FixedClock(datetime(2026, 3, 8, 10, tzinfo=UTC))
-    rates = (Rate(name="Entreprise", amount=Decimal(1000)),) if has_scale else ()
-    InitialSetup(CreateAssociation(name="Pôle", member_kind=MemberKind.ORGANISATIONS), rates).perform(app)
+    price = Decimal(1200 if taxation else 1000)
+    rates = (Rate(name="Entreprise", amount=price),) if has_scale else ()
+    association = CreateAssociation(name="Pôle", member_kind=MemberKind.ORGANISATIONS)
+    InitialSetup(association, rates, taxation=taxation).perform(app)
 
 
 def import_list(app: Application, folder: Path, cells: str, *, title: str = "", **options) -> ImportReport:
@@ -86,3 +91,55 @@ def test_association_without_a_scale_is_asked_its_price_and_gets_the_listed_amou
 def test_payments_that_no_season_can_take_make_the_import_partial(app, tmp_path):
     create_cluster(app, has_scale=False)
     assert import_list(app, tmp_path, "Montant payé|400||200").count_left_out() == 2
+
+
+@pytest.mark.parametrize(
+    ("cells", "expected"),
+    [
+        ("Cotisation HT;Payé|500;oui|1000;non|2 x 400;oui", "600/600 1200/0 960/960"),
+        ("Cotisation H.T.;Payé TTC|500;600|1000;|800;100", "600/600 1200/0 960/100"),
+        ("Cotisation HT;Payé le|1000;02/02/2026|1000;03/02/2026|1000;04/02/2026", "1200/1200 1200/1200 1200/1200"),
+        ("Montant dû;Payé|1000;1000|1000;|1000;1000", "1200/1200 1200/0 1200/1200"),
+        ("Montant dû;Payé|1200;1000|1200;|1200;1000", "1200/1000 1200/0 1200/1000"),
+        ("Montant dû;Payé|1000;1200|1000;|1000;1000", "1200/1200 1200/0 1200/1000"),
+        ("Total TTC;Payé|1000;oui|1000;non|1000;oui", "1000/1000 1000/0 1000/1000"),
+        ("Montant HT;TVA;Total TTC;Payé|500;100;600;oui|1000;200;1200;non|800;160;960;oui", "600/600 1200/0 960/960"),
+    ],
+)
+def test_amounts_listed_before_tax_get_the_tax_of_the_scale(app, tmp_path, cells, expected):
+    create_cluster(app, taxation=Taxation.VAT)
+    import_list(app, tmp_path, cells)
+    assert format_dues(app) == expected
+
+    import_list(app, tmp_path, cells)
+    assert format_dues(app) == expected
+
+
+def test_total_row_before_tax_agrees_with_the_dues_despite_rounding(app, tmp_path):
+    create_cluster(app, taxation=Taxation.VAT_OVERSEAS)
+    report = import_list(app, tmp_path, "Cotisation HT;Payé|175;oui|175;non|175;oui\nTOTAL;525;")
+    assert report.total_warning == ""
+    assert any("Cotisation HT" in note and "8,5" in note for note in report.notes)
+
+
+def test_remark_in_place_of_a_payment_date_does_not_make_the_amounts_payments(app, tmp_path):
+    create_cluster(app)
+    path = tmp_path / "liste.csv"
+    path.write_text("Société;Cotisation;Payé le\nAlto;1000;02/02/2026\nBrio;1000;relancé\nCap;1000;03/02/2026", "utf-8")
+    source = app.imports.read_source(path)
+    assert source.mapping.roles == {2: ColumnRole.PAID_MARK}
+    assert source.mapping.asked == {1}
+
+
+@pytest.mark.parametrize(
+    ("contact", "expected"), [("Max Moulin;Directeur", "Max Moulin"), ("Max Moulin;Comptable", "Anne Roy")]
+)
+def test_list_of_enrolments_replaces_the_representative_that_an_earlier_list_named(app, tmp_path, contact, expected):
+    create_cluster(app)
+    cells = "Contact;Fonction;Montant dû|{};1000|Léa Brun;;1000|Tom Abel;;1000"
+    import_list(app, tmp_path, cells.format("Anne Roy;Directrice"))
+    import_list(app, tmp_path, cells.format(contact))
+
+    party_id = next(row.id for row in app.overview.rows() if row.name == "Alto Bois")
+    contacts = app.members.member(party_id).contacts
+    assert [row.name for row in contacts if ContactRoleKind.REPRESENTATIVE in row.roles] == [expected]

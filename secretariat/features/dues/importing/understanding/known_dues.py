@@ -16,6 +16,7 @@ from secretariat.features.dues.queries.due_states import DueState
 from secretariat.features.dues.queries.online_orders import OnlineOrder, UnlinkedPayment
 from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.season_rows import SeasonChoice
 
@@ -66,6 +67,8 @@ class KnownDues(Struct, frozen=True, kw_only=True):
         years: The seasons that can take a payment.
         campaigns: Whether each campaign is open.
         has_scale: Whether the list's season has prices.
+        taxation: The tax that those prices include, if they were typed before it.
+        scale_amounts: The prices of all its rates and brackets, if it has such a tax.
         is_priced_by_list: Whether dues are called, and the list's amounts give its season a first scale.
         has_season_cheques: Whether a cheque was received since that season began.
         has_later_member_list: Whether the members were all entered during the running season.
@@ -86,6 +89,8 @@ class KnownDues(Struct, frozen=True, kw_only=True):
     campaigns: Mapping[int, bool]
     is_next_season_open: bool
     has_scale: bool
+    taxation: Taxation | None
+    scale_amounts: Collection[Decimal]
     has_reductions: bool
     has_season_cheques: bool
     has_later_member_list: bool

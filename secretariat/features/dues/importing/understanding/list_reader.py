@@ -42,6 +42,7 @@ from secretariat.features.dues.importing.understanding.listed_enrolments import 
 from secretariat.features.dues.importing.understanding.listed_gifts import ListedGifts
 from secretariat.features.dues.importing.understanding.listed_season import ListedSeason
 from secretariat.features.dues.importing.understanding.missing_choices import MissingChoices
+from secretariat.features.dues.importing.understanding.net_columns import NetColumns
 from secretariat.features.dues.importing.understanding.payment_cells import OWED_PATTERN
 from secretariat.features.dues.importing.understanding.payment_comparison import (
     describe_payment,
@@ -85,6 +86,9 @@ class DuesListReader:
         self.findings = ListFindings()
         self.notes = self.findings.notes
         self._gifts = ListedGifts(self.context, self.findings)
+        self._net_columns = NetColumns(context.source, context.known)
+        if note := self._net_columns.format_note():
+            self.notes.append(note)
 
         # What ``compare`` works out, for the loader to write.
         self._new_prices = NewPrices()
@@ -140,6 +144,9 @@ class DuesListReader:
     @property
     def orders(self) -> ListedOrders | None:
         return None
+
+    def add_tax(self, cells: Sequence[str]) -> Sequence[str]:
+        return self._net_columns.add_tax(cells)
 
     def read_price(self, cells: Sequence[str]) -> Decimal | None:
         if self.context.itemised.due_columns:

@@ -1,0 +1,94 @@
+"""Find the columns of a list whose amounts are before tax, and add the tax of the season's prices to their cells."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from decimal import Decimal
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list
+from secretariat.features.dues.importing.understanding.known_dues import KnownDues
+from secretariat.features.dues.importing.understanding.payment_cells import parse_amount_cell
+from secretariat.features.member_import.amount_cells import parse_written_amounts, sum_cell
+from secretariat.features.member_import.club_columns import DUE_ROLES, PAID_ROLES, ColumnRole
+from secretariat.features.member_import.exported_columns import is_own_export
+from secretariat.features.member_import.hookspecs import ListedDuesSource
+from secretariat.formats.header_detection import split_header_words
+from secretariat.importing.cells import SAMPLE_ROW_COUNT
+
+_TAXED_ROLES = {*DUE_ROLES, *PAID_ROLES, ColumnRole.SUBTOTAL, ColumnRole.DEDUCTION} - {ColumnRole.PAID_MARK}
+_BEFORE_TAX = re.compile(r"\b(?:h ?t|hors (?:taxes?|tva|tgc))\b")
+_WITH_TAX = re.compile(r"\bt ?t ?c\b")
+_TAX = re.compile(r"(?<!hors )\b(?:tva|tgc)\b")
+
+
+class NetColumns:
+    """The columns of amounts before tax, at ``positions``. There are none unless the prices were typed before tax."""
+
+    def __init__(self, source: ListedDuesSource, known: KnownDues) -> None:
+        self._source = source
+        self._known = known
+        self.positions: list[int] = []
+        if known.taxation and source.order_columns is None and not is_own_export(source.table.headers):
+            net_prices = {known.taxation.remove_tax(price, known.currency) for price in known.scale_amounts}
+            self.positions = self._find_positions(net_prices.difference(known.scale_amounts))
+
+    def _find_positions(self, net_prices: set[Decimal]) -> list[int]:
+        """Return the columns whose titles say « HT », and those that mostly hold the ``net_prices`` of the scale."""
+        roles = self._source.roles
+        titles = {
+            position: " ".join(split_header_words(self._source.table.headers[position]))
+            for position in sorted(roles)
+            if roles[position] in _TAXED_ROLES
+        }
+        if any(map(_TAX.search, titles.values())):  # the list adds the tax itself
+            return []
+
+        untold = [position for position, title in titles.items() if not _WITH_TAX.search(title)]
+        prices = [position for position in untold if roles[position] in DUE_ROLES]
+        net = {position for position in untold if _BEFORE_TAX.search(titles[position])}
+        net.update(position for position in prices if self._holds_mostly(position, net_prices))
+
+        # Beside amounts due with tax, a payment of the net price has left the tax unpaid.
+        if net or not any(role in DUE_ROLES for role in roles.values()):
+            net.update(position for position in untold if self._holds_mostly(position, net_prices))
+        return sorted(net)
+
+    def _holds_mostly(self, position: int, prices: set[Decimal]) -> bool:
+        """Return whether most amounts of a column, and more than one, are among some prices."""
+        cells = (row.cells[position] for row in self._source.table.rows[:SAMPLE_ROW_COUNT])
+        amounts = list(filter(None, map(sum_cell, cells)))
+        return sum(amount in prices for amount in amounts) > max(len(amounts) / 2, 1)
+
+    def format_note(self) -> str:
+        """Return the sentence that names the columns and the tax; empty if there are none."""
+        if not (self.positions and self._known.taxation):
+            return ""
+        return _(
+            "The amounts of {columns} are before tax. The tax of your rates is added: {tax}.",
+            columns=format_list([f"« {self._source.table.headers[position]} »" for position in self.positions]),
+            tax=_(self._known.taxation.label),
+        )
+
+    def add_tax(self, cells: Sequence[str]) -> Sequence[str]:
+        """Return the cells of a line as they would be written with tax."""
+        if not self.positions:
+            return cells
+        return [self._add_to_cell(cell) if position in self.positions else cell for position, cell in enumerate(cells)]
+
+    def _add_to_cell(self, cell: str) -> str:
+        if not sum_cell(cell):
+            return cell
+        if amount := parse_amount_cell(cell):
+            return self._format_with_tax(amount)
+
+        terms = (
+            (self._format_with_tax(part.amount), _BEFORE_TAX.sub("", part.words), part.day, part.cheque_number)
+            for part in parse_written_amounts(cell)
+        )
+        return " + ".join(" ".join(filter(None, term)) for term in terms)
+
+    def _format_with_tax(self, net: Decimal) -> str:
+        assert self._known.taxation is not None
+        return f"{self._known.taxation.add_tax(net, self._known.currency):.2f}".replace(".", ",")
