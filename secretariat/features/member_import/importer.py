@@ -16,6 +16,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.apply_import import save_person_lines
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
@@ -364,12 +365,34 @@ class MemberImporter:
         if is_taxed and abs(totals.asked + totals.settled - stated) <= rounding:
             return report
 
-        note = _(
-            "The total row of your list says {stated}, but the dues come to {asked}. Check the columns and that total.",
-            stated=format_money(stated, totals.currency),
-            asked=format_money(totals.asked + totals.settled, totals.currency),
-        )
+        stated_text = format_money(stated, totals.currency)
+        asked_text = format_money(totals.asked + totals.settled, totals.currency)
+        if stated < totals.asked + totals.settled and (names := self._list_names_without_amount(roles, stated)):
+            note = _(
+                "Your list gives no amount for {names}. With their dues, the total is {asked} instead of {stated}.",
+                names=format_first_few_names(names),
+                asked=asked_text,
+                stated=stated_text,
+            )
+        else:
+            note = _(
+                "The total row of your list says {stated}, but the dues come to {asked}. Check the columns and that "
+                "total.",
+                stated=stated_text,
+                asked=asked_text,
+            )
         return replace(report, total_warning=f"{note} {report.total_warning}".strip())
+
+    def _list_names_without_amount(self, roles: Mapping[int, ColumnRole], stated: Decimal) -> list[str]:
+        """List the members whose amount due is empty, if the other amounts add up to the ``stated`` total."""
+        column = next((position for position, role in roles.items() if role is ColumnRole.AMOUNT_DUE), None)
+        if column is None:
+            return []
+
+        cells = {index: self._lines.get_cells(index)[column] for index in self._refs}
+        if sum(sum_cell(cell) or 0 for cell in cells.values()) != stated:
+            return []
+        return [self._drafts[index].name for index, cell in cells.items() if not cell]
 
     def write(self, unit: WriteUnit) -> None:
         """Save the persons and families, then the dues and payments.

@@ -65,7 +65,7 @@ class ListRepricer:
 
             # The dues that this import has just created had the list's amounts from the start: there is nothing to ask.
             is_from_start = (
-                on is None and self._season.terms.is_past_club_season and not any(due.states for due in dues)
+                on is None and self._season.terms.is_past_club_season and not any(due.states for due in changed)
             )
             party_ids = [resolve_ref(ref, new_ids) for due in changed for ref in due.refs]
             repricing = Repricing(unit, year, party_ids, on=on, is_mistake=is_from_start)

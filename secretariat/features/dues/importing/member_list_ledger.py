@@ -43,11 +43,13 @@ class _DuePart(NamedTuple):
 
 def load_listed_ledger(session: Session, years: Mapping[int, MembershipPeriod]) -> ListedLedger:
     """Load the dues of some seasons, given by starting year, with all the payments and gifts."""
+    typed_credits, imported_credits = _load_remaining_credits(session)
     ledger = ListedLedger(
         years=years,
         dues=_load_dues(session, years),
         typed_by_due=_load_typed_totals(session),
-        typed_credits=_load_typed_credits(session),
+        typed_credits=typed_credits,
+        imported_credits=imported_credits,
     )
     dues_by_id = {due.id: due for due in ledger.dues.values()}
 
@@ -155,16 +157,19 @@ def _load_typed_parts(session: Session, dues_by_id: Mapping[int, CalledDueTotals
     ]
 
 
-def _load_typed_credits(session: Session) -> dict[int, list[TypedCredit]]:
-    """Load by party id the credits that typed payments left."""
+def _load_remaining_credits(session: Session) -> tuple[dict[int, list[TypedCredit]], dict[int, Decimal]]:
+    """Load the credits that typed payments left, by party id, and those that imported ones left, by payment id."""
     imported_ids = set(session.scalars(_select_imported_ids()))
-    credits_by_party = {}
+    typed: dict[int, list[TypedCredit]] = defaultdict(list)
+    imported: dict[int, Decimal] = defaultdict(Decimal)
     for party_id, credits in load_credits(session).items():
-        typed = [credit for credit in credits if credit.allocation.payment_id not in imported_ids]
-        credits_by_party[party_id] = [
-            TypedCredit(credit.allocation.payment_id, credit.paid_on, credit.amount) for credit in typed
-        ]
-    return credits_by_party
+        for credit in credits:
+            payment_id = credit.allocation.payment_id
+            if payment_id in imported_ids:
+                imported[payment_id] += credit.amount
+            else:
+                typed[party_id].append(TypedCredit(payment_id, credit.paid_on, credit.amount))
+    return typed, imported
 
 
 def _merge_daily_amounts(

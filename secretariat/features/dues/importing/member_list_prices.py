@@ -45,7 +45,10 @@ def list_answered_rates(session: Session, context: ListImportContext, lines: Map
         answer = answers.get(group_key(name))
         if answer is None or answer.amount is None:
             raise UnpricedSeasonError(
-                N_("What were the {season} rates ({names})? Enter them in “Dues”, then import the list again."),
+                N_(
+                    "What were the {season} rates ({names})? In “Dues › Rates”, click “Add a past season”, then import "
+                    "the list again."
+                ),
                 season=context.period.label,
                 names=", ".join(sorted(names)),
             )

@@ -51,7 +51,7 @@ def redo_allocations(unit: WriteUnit, party_ids: Collection[int]) -> None:
             day, payment_id = key
             _replace_moves(unit, day, payment_id, planned.get(key, {}))
 
-    if used := _sum_newly_used(stored, planned):
+    if used := _sum_newly_used(stored, planned, unit.list_changed_ids(Payment)):
         names = select(Party.name).where(Party.id.in_(select(Due.party_id).where(Due.id.in_(used))))
         notice = _(
             "An advance of {amount} goes to the dues of {names}.",
@@ -148,11 +148,15 @@ def _replace_moves(unit: WriteUnit, day: date, payment_id: int, parts: Mapping[i
         add_transaction(unit, reallocation, [SplitDraft(-sum(parts.values(), ZERO)), *splits])
 
 
-def _sum_newly_used(stored: DailyMoves, planned: DailyMoves) -> dict[int, Decimal]:
-    """Sum by due id what the planned moves pay beyond the stored ones."""
+def _sum_newly_used(stored: DailyMoves, planned: DailyMoves, edited_ids: Collection[int]) -> dict[int, Decimal]:
+    """Sum by due id what the planned moves pay beyond the stored ones.
+
+    An excess that one of the payments ``edited_ids`` no longer gives back has vanished, and pays nothing.
+    """
     gains = defaultdict[int, Decimal](Decimal)
     for moves, sign in ((stored, -1), (planned, 1)):
-        for parts in moves.values():
+        for (_day, payment_id), parts in moves.items():
             for due_id, amount in parts.items():
-                gains[due_id] += sign * amount
+                if amount > 0 or payment_id not in edited_ids:
+                    gains[due_id] += sign * amount
     return {due_id: gain for due_id, gain in gains.items() if gain > 0}

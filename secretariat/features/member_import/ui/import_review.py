@@ -264,6 +264,7 @@ class ImportReviewStep(QWidget):
             self.values,
             self.rates,
             self.default_rate,
+            self.deposits,
             self.form_questions,
             self.question,
             self.payments,

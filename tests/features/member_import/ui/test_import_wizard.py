@@ -933,8 +933,13 @@ def test_a_low_order_becomes_the_price_when_the_user_says_so(
     try:
         wizard = _open_wizard(qtbot, window, context, file)
         context.runner.wait_idle()
-        wizard.review_step.deposits.fields["Normal"].setCurrentIndex(1)
         wizard.review_step.payments.instalments.set_value(False)
+        context.runner.wait_idle()
+        wizard.next.click()
+        context.runner.wait_idle()
+        assert not club.dues.payments()  # no answer is proposed
+
+        wizard.review_step.deposits.fields["Normal"].set_value(True)
         context.runner.wait_idle()
         wizard.next.click()
         context.runner.wait_idle()

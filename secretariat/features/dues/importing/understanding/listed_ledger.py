@@ -38,12 +38,14 @@ class ListedLedger(Struct, kw_only=True):
         imported_payments: By (party id, year).
         paid_by_day: The amounts by (party id, day), then by year.
         typed_credits: By party id. The other typed amounts are by due id.
+        imported_credits: What is left of the credit of imported payments, by payment id.
     """
 
     years: Mapping[int, MembershipPeriod]
     dues: Mapping[tuple[int, int], CalledDueTotals]
     typed_by_due: Mapping[int | None, Decimal]
     typed_credits: Mapping[int, list[TypedCredit]]
+    imported_credits: Mapping[int, Decimal]
     payment_dates: set[tuple[int, date]] = msgspec.field(default_factory=set)
     payment_years: dict[int, int] = msgspec.field(default_factory=dict)
     gifts: dict[int, list[RecordedGift]] = msgspec.field(default_factory=lambda: defaultdict(list))
@@ -72,6 +74,13 @@ class ListedLedger(Struct, kw_only=True):
 
     def _list_imported(self, party_ids: Iterable[int], year: int) -> list[RecordedPayment]:
         return [payment for party_id in sorted(party_ids) for payment in self.imported_payments[party_id, year]]
+
+    def find_larger_import(self, party_ids: Collection[int], year: int, listed: Decimal) -> RecordedPayment | None:
+        """Return an imported payment above a ``listed`` total, unless its excess was refunded or went elsewhere."""
+        payments = self._list_imported(party_ids, year)
+        kept = [due.received for due in self.list_dues(party_ids, year)]
+        kept += [self.imported_credits.get(payment.id, ZERO) for payment in payments]
+        return next((payment for payment in payments if listed < payment.amount <= sum(kept, ZERO)), None)
 
     def list_payments(self, party_ids: Collection[int], year: int) -> list[RecordedPayment]:
         """Return the payments that were imported or typed for a year's dues."""

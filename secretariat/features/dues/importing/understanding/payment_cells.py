@@ -145,7 +145,7 @@ def parse_means(text: str, *, is_means: bool = False) -> PaymentCell:
     if cheque := _CHEQUE.fullmatch(text):
         return PaymentCell(method=PaymentMethod.CHEQUE, cheque_number=cheque["number"] or cheque["bare"])
 
-    words = re.findall("[a-z]+", plain)
+    words = re.findall("[a-z]+", plain.replace("hello asso", "helloasso"))
     methods = {method for word in words if (method := _METHODS_BY_WORD.get(word.removesuffix("s")))}
     if len(methods) == 1 and _VOUCHER_WORDS.isdisjoint(words):
         return PaymentCell(method=methods.pop())

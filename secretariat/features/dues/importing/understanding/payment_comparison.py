@@ -14,6 +14,7 @@ from secretariat.features.dues.importing.understanding.findings import ListFindi
 from secretariat.features.dues.importing.understanding.list_context import ListImportContext
 from secretariat.features.dues.importing.understanding.listed_ledger import ListedLedger
 from secretariat.features.dues.importing.understanding.recorded_payments import (
+    RecordedPayment,
     compute_new_amounts,
     is_identified,
     is_other_payment,
@@ -132,7 +133,15 @@ def explain_skipped_payment(
     if _was_cancelled(entry, due):
         return _("{label}: this payment was already cancelled. It is not imported.", label=label)
 
-    is_other_day = _is_of_other_day(context, account, entry)
+    if larger := _find_larger_import(context, account):
+        return _(
+            "{label}: a payment of {amount} was already imported, which is more than this list says. If it is wrong, "
+            "correct it in “Payments”, with “Edit the payment”.",
+            label=label,
+            amount=format_money(larger.amount, context.currency),
+        )
+
+    is_other_day = _is_of_other_day(context, account, entry, due)
     if entry.paid_on and is_other_day and due.received < due.amount:
         return _(
             "{label}: this amount is already recorded on a date other than {day}. If it is a second payment, enter it.",
@@ -165,18 +174,35 @@ def explain_skipped_payment(
 def is_payment_left_out(
     context: ListImportContext, account: ListedAccount, entry: ParsedDuesEntry, due: CalledDueTotals
 ) -> bool:
-    """Return whether a listed payment that adds nothing may be another one than those recorded, given its date."""
-    return not _was_cancelled(entry, due) and _is_of_other_day(context, account, entry)
+    """Return whether a listed payment that adds nothing differs from those recorded, by its amount or its date."""
+    if _was_cancelled(entry, due):
+        return False
+    return _find_larger_import(context, account) is not None or _is_of_other_day(context, account, entry, due)
+
+
+def _find_larger_import(context: ListImportContext, account: ListedAccount) -> RecordedPayment | None:
+    """Return a payment that an earlier list brought, and that exceeds all that this one gives for an account."""
+    listed = sum((claim.entry.amount or ZERO for claim in account.claims), ZERO)
+    return context.ledger.find_larger_import(account.refs, account.year, listed) if listed else None
 
 
 def _was_cancelled(entry: ParsedDuesEntry, due: CalledDueTotals) -> bool:
     return due.received < min(due.amount, due.ever, entry.amount or due.amount)
 
 
-def _is_of_other_day(context: ListImportContext, account: ListedAccount, entry: ParsedDuesEntry) -> bool:
+def _is_of_other_day(
+    context: ListImportContext, account: ListedAccount, entry: ParsedDuesEntry, due: CalledDueTotals
+) -> bool:
     """Return whether an entry is dated, and no member of its account has a payment on that day."""
     if entry.paid_on is None:
         return False
+
+    # A list of members repeats the payment of a paid due, which may since have taken the date of its statement.
+    if context.source.kind is not ListKind.PAYMENTS and due.received >= due.amount:
+        payments = context.ledger.list_payments(account.refs, account.year)
+        if any(paid.amount == entry.amount and not is_other_transaction(entry, paid) for paid in payments):
+            return False
+
     days = {entry.paid_on, max(entry.paid_on, context.known.open_on)}
     return not any(context.ledger.has_payment_on(ref, day) for ref in account.refs for day in days)
 

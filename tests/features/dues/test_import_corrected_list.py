@@ -1,0 +1,95 @@
+"""Test a list that is imported again, after it or its payments were corrected."""
+
+from datetime import UTC, date, datetime
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application.facade import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.dues.commands import EditPayment
+from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.member_import.commands import ImportMembers
+from secretariat.features.member_import.rows import ImportAnswers, ImportReport
+from tests.helpers.club import create_club
+
+pytestmark = pytest.mark.release
+
+ANSWERS = ImportAnswers(year=2025, changes_protected_dues=True, lowers_dues=True)
+HEADER = "Nom;Prénom;Montant dû;Règlement;Payé le\n"
+PAUL = "Henry;Paul;{amount};virement;16/10/2025\n"
+OTHERS = "Roux;Léa;24;chq;17/10/2025\nBlin;Luc;24;chq;18/10/2025\n"
+
+
+@pytest.fixture(autouse=True)
+def _club(app: Application) -> None:
+    """Create a club in 2025-2026, and go to the next season."""
+    app.store.clock = FixedClock(datetime(2025, 9, 25, 10, tzinfo=UTC))
+    create_club(app, (Rate(name="Adhésion", amount=Decimal(24)),))
+    app.store.clock = FixedClock(datetime(2026, 10, 25, 10, tzinfo=UTC))
+
+
+def import_list(app: Application, text: str) -> ImportReport:
+    source = app.imports.read_source(text.encode())
+    return app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=ANSWERS))
+
+
+def list_warnings(report: ImportReport) -> list[str]:
+    return [" ".join(warning.split()) for line in report.lines for warning in line.warnings]
+
+
+@pytest.mark.parametrize(
+    "text", [HEADER + PAUL, "Nom;Prénom;Montant dû;Montant payé;Payé le\nHenry;Paul;24;{amount};16/10/2025\n"]
+)
+def test_a_payment_that_the_list_lowers_is_left_out_until_it_is_corrected(app: Application, text: str) -> None:
+    import_list(app, text.format(amount=42))
+
+    report = import_list(app, text.format(amount=24))
+    assert [left_out.amount for left_out in report.left_out] == [24]
+    assert any("42,00 €" in warning and "Modifier le paiement" in warning for warning in list_warnings(report))
+
+    (payment,) = app.dues.payments()
+    app.dues.edit_payment(EditPayment(id=payment.id, amount=Decimal(24)))
+    assert not import_list(app, text.format(amount=24)).left_out
+
+
+def test_lowering_a_payment_to_its_corrected_due_uses_no_advance(app: Application) -> None:
+    import_list(app, HEADER + PAUL.format(amount=42))
+    import_list(app, HEADER + PAUL.format(amount=24))
+    (payment,) = app.dues.payments()
+
+    preview = app.dues.preview_payment_edit(EditPayment(id=payment.id, amount=Decimal(24)))
+
+    assert not any("Une avance" in consequence for consequence in preview.consequences)
+
+
+@pytest.mark.parametrize(("day", "count"), [(date(2025, 10, 17), 0), (date(2025, 12, 17), 1)])
+def test_a_payment_that_took_the_date_of_its_statement_is_recognised(app: Application, day: date, count: int) -> None:
+    import_list(app, HEADER + PAUL.format(amount=24))
+    (payment,) = app.dues.payments()
+    app.dues.edit_payment(EditPayment(id=payment.id, paid_on=day))
+
+    assert len(import_list(app, HEADER + PAUL.format(amount=24) + OTHERS).left_out) == count
+
+
+def test_only_the_dues_that_existed_are_asked_about_as_mistakes(app: Application) -> None:
+    import_list(app, HEADER + PAUL.format(amount=24))
+    text = HEADER + PAUL.format(amount=18) + "Diallo;Awa;6;chq;09/06/2026\n"
+
+    report = app.imports.preview(app.imports.read_source(text.encode()), answers=ANSWERS)
+
+    assert ["Paul Henry" in question.text for question in report.form_questions] == [True]
+
+
+def test_members_without_an_amount_explain_a_lower_total_row(app: Application) -> None:
+    report = import_list(app, HEADER + OTHERS + "Vidal;Bruno;;;\nTOTAL;;48;;\n")
+
+    assert "Bruno Vidal" in report.total_warning
+    assert "Vérifiez les colonnes" not in report.total_warning
+
+
+def test_helloasso_in_two_words_is_a_payment_by_card(app: Application) -> None:
+    import_list(app, HEADER + OTHERS + "Renard;Emma;24;Hello asso;15/10/2025\n")
+
+    assert [payment.method for payment in app.dues.payments()].count(PaymentMethod.CARD) == 1
