@@ -18,7 +18,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.member_import.amount_cells import sum_cell
 from secretariat.features.member_import.apply_import import save_person_lines
-from secretariat.features.member_import.club_columns import ColumnRole
+from secretariat.features.member_import.club_columns import PRICE_ROLES, ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
 from secretariat.features.member_import.column_questions import (
     list_activity_candidates,
@@ -385,11 +385,12 @@ class MemberImporter:
 
     def _list_names_without_amount(self, roles: Mapping[int, ColumnRole], stated: Decimal) -> list[str]:
         """List the members whose amount due is empty, if the other amounts add up to the ``stated`` total."""
-        column = next((position for position, role in roles.items() if role is ColumnRole.AMOUNT_DUE), None)
-        if column is None:
+        columns = [position for position, role in roles.items() if role is ColumnRole.AMOUNT_DUE]
+        columns = columns or [position for position, role in roles.items() if role in PRICE_ROLES]
+        if len(columns) != 1:
             return []
 
-        cells = {index: self._lines.get_cells(index)[column] for index in self._refs}
+        cells = {index: self._lines.get_cells(index)[columns[0]] for index in self._refs}
         if sum(sum_cell(cell) or 0 for cell in cells.values()) != stated:
             return []
         return [self._drafts[index].name for index, cell in cells.items() if not cell]

@@ -73,6 +73,15 @@ def test_a_payment_that_took_the_date_of_its_statement_is_recognised(app: Applic
     assert len(import_list(app, HEADER + PAUL.format(amount=24) + OTHERS).left_out) == count
 
 
+def test_a_renewal_typed_with_last_years_date_is_not_taken_for_last_years_payment(app: Application) -> None:
+    import_list(app, HEADER + PAUL.format(amount=24))
+    text = HEADER + "Henry;Paul;24;virement;20/10/2025\n" + OTHERS.replace("2025", "2026")
+
+    report = app.imports.preview(app.imports.read_source(text.encode()), answers=ImportAnswers(year=2026))
+
+    assert [left_out.amount for left_out in report.left_out] == [24]
+
+
 def test_only_the_dues_that_existed_are_asked_about_as_mistakes(app: Application) -> None:
     import_list(app, HEADER + PAUL.format(amount=24))
     text = HEADER + PAUL.format(amount=18) + "Diallo;Awa;6;chq;09/06/2026\n"
@@ -82,8 +91,9 @@ def test_only_the_dues_that_existed_are_asked_about_as_mistakes(app: Application
     assert ["Paul Henry" in question.text for question in report.form_questions] == [True]
 
 
-def test_members_without_an_amount_explain_a_lower_total_row(app: Application) -> None:
-    report = import_list(app, HEADER + OTHERS + "Vidal;Bruno;;;\nTOTAL;;48;;\n")
+@pytest.mark.parametrize("header", [HEADER, HEADER.replace("Montant dû", "Cotisation")])
+def test_members_without_an_amount_explain_a_lower_total_row(app: Application, header: str) -> None:
+    report = import_list(app, header + OTHERS + "Vidal;Bruno;;;\nTOTAL;;48;;\n")
 
     assert "Bruno Vidal" in report.total_warning
     assert "Vérifiez les colonnes" not in report.total_warning

@@ -198,7 +198,8 @@ def _is_of_other_day(
         return False
 
     # A list of members repeats the payment of a paid due, which may since have taken the date of its statement.
-    if context.source.kind is not ListKind.PAYMENTS and due.received >= due.amount:
+    # Under another season's date, the line is more likely a renewal with a mistyped year.
+    if context.source.kind is not ListKind.PAYMENTS and account.year == context.year and due.received >= due.amount:
         payments = context.ledger.list_payments(account.refs, account.year)
         if any(paid.amount == entry.amount and not is_other_transaction(entry, paid) for paid in payments):
             return False
