@@ -54,6 +54,18 @@ def test_a_payment_that_the_list_lowers_is_left_out_until_it_is_corrected(app: A
     assert not import_list(app, text.format(amount=24)).left_out
 
 
+def test_an_uncorrected_list_adds_nothing_to_a_corrected_payment(app: Application) -> None:
+    text = "Nom;Prénom;Montant dû;Montant payé;Payé le\nHenry;Paul;24;42;16/10/2025\n"
+    import_list(app, text)
+    (payment,) = app.dues.payments()
+    app.dues.edit_payment(EditPayment(id=payment.id, amount=Decimal(24)))
+
+    report = import_list(app, text + "Roux;Léa;24;;\n")
+
+    assert [payment.amount for payment in app.dues.payments()] == [24]
+    assert [left_out.amount for left_out in report.left_out] == [42]
+
+
 def test_lowering_a_payment_to_its_corrected_due_uses_no_advance(app: Application) -> None:
     import_list(app, HEADER + PAUL.format(amount=42))
     import_list(app, HEADER + PAUL.format(amount=24))

@@ -70,21 +70,21 @@ class ListedLedger(Struct, kw_only=True):
         return list({due.id: due for due in dues if due is not None}.values())
 
     def sum_imported(self, party_ids: Iterable[int], year: int) -> Decimal:
-        return sum((payment.amount for payment in self._list_imported(party_ids, year)), ZERO)
+        return sum((payment.amount for payment in self.list_imported(party_ids, year)), ZERO)
 
-    def _list_imported(self, party_ids: Iterable[int], year: int) -> list[RecordedPayment]:
+    def list_imported(self, party_ids: Iterable[int], year: int) -> list[RecordedPayment]:
         return [payment for party_id in sorted(party_ids) for payment in self.imported_payments[party_id, year]]
 
     def find_larger_import(self, party_ids: Collection[int], year: int, listed: Decimal) -> RecordedPayment | None:
         """Return an imported payment above a ``listed`` total, unless its excess was refunded or went elsewhere."""
-        payments = self._list_imported(party_ids, year)
+        payments = self.list_imported(party_ids, year)
         kept = [due.received for due in self.list_dues(party_ids, year)]
         kept += [self.imported_credits.get(payment.id, ZERO) for payment in payments]
         return next((payment for payment in payments if listed < payment.amount <= sum(kept, ZERO)), None)
 
     def list_payments(self, party_ids: Collection[int], year: int) -> list[RecordedPayment]:
         """Return the payments that were imported or typed for a year's dues."""
-        return self._list_imported(party_ids, year) + self.list_typed(party_ids, year)
+        return self.list_imported(party_ids, year) + self.list_typed(party_ids, year)
 
     def list_typed(self, party_ids: Iterable[int], year: int) -> list[RecordedPayment]:
         """Return the payments that were typed for a year's dues."""

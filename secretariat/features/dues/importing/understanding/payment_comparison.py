@@ -69,6 +69,9 @@ def list_new_amounts(
         recorded = max(recorded, sum((due.ever for due in ledger.list_dues(party_ids, account.year)), ZERO))
         return [(claims[0], max((account.price or ZERO) - recorded, ZERO))]
 
+    if _find_settling_import(context, account, ledger.list_imported(party_ids, account.year)):
+        return [(claims[0], ZERO)]
+
     # An earlier excess is no payment of this list, unless the list leaves no room for it or gives just that amount.
     listed = sum((claim.entry.amount or ZERO for claim in claims), ZERO)
     if listed != recorded:
@@ -133,12 +136,12 @@ def explain_skipped_payment(
     if _was_cancelled(entry, due):
         return _("{label}: this payment was already cancelled. It is not imported.", label=label)
 
-    if larger := _find_larger_import(context, account):
+    if other_amount := _find_differing_import(context, account):
         return _(
-            "{label}: a payment of {amount} was already imported, which is more than this list says. If it is wrong, "
-            "correct it in “Payments”, with “Edit the payment”.",
+            "{label}: a payment of {amount} was already imported, and this list gives another amount. If it is "
+            "wrong, correct it in “Payments”, with “Edit the payment”.",
             label=label,
-            amount=format_money(larger.amount, context.currency),
+            amount=format_money(other_amount.amount, context.currency),
         )
 
     is_other_day = _is_of_other_day(context, account, entry, due)
@@ -177,13 +180,31 @@ def is_payment_left_out(
     """Return whether a listed payment that adds nothing differs from those recorded, by its amount or its date."""
     if _was_cancelled(entry, due):
         return False
-    return _find_larger_import(context, account) is not None or _is_of_other_day(context, account, entry, due)
+    return _find_differing_import(context, account) is not None or _is_of_other_day(context, account, entry, due)
 
 
-def _find_larger_import(context: ListImportContext, account: ListedAccount) -> RecordedPayment | None:
-    """Return a payment that an earlier list brought, and that exceeds all that this one gives for an account."""
+def _find_differing_import(context: ListImportContext, account: ListedAccount) -> RecordedPayment | None:
+    """Return a payment that an earlier list brought, and to which this one gives another amount."""
     listed = sum((claim.entry.amount or ZERO for claim in account.claims), ZERO)
-    return context.ledger.find_larger_import(account.refs, account.year, listed) if listed else None
+    larger = context.ledger.find_larger_import(account.refs, account.year, listed) if listed else None
+    return larger or _find_settling_import(context, account, context.ledger.list_imported(account.refs, account.year))
+
+
+def _find_settling_import(
+    context: ListImportContext, account: ListedAccount, imported: Sequence[RecordedPayment]
+) -> RecordedPayment | None:
+    """Return the one imported payment that settles an account, if its line gives more for the same day and means.
+
+    The difference is then no new money: the payment was corrected in the program, or the list is wrong.
+    """
+    if context.source.kind is ListKind.PAYMENTS or len(account.claims) != 1 or len(imported) != 1:
+        return None
+
+    entry = account.claims[0].entry
+    (payment,) = imported
+    is_same_day = entry.paid_on == payment.paid_on or (entry.paid_on is None and context.source.was_imported)
+    is_same_event = is_same_day and not is_other_payment(entry, payment)
+    return payment if is_same_event and account.price == payment.amount < (entry.amount or ZERO) else None
 
 
 def _was_cancelled(entry: ParsedDuesEntry, due: CalledDueTotals) -> bool:
