@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from PySide6.QtWidgets import QLineEdit
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat import bootstrap
 from secretariat.core.routes import CommitteesRoute
@@ -21,9 +21,11 @@ from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.shell.ui.main_window import MainWindow
+from secretariat.ui.dialogs.base import ModalDialog
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.ui.forms import close_dialogs, find_open_form
+from tests.helpers.ui.registration_forms import show_priced_registration
 from tests.helpers.ui.screens_steps import walk
 from tests.helpers.ui.windows import open_on_blank_page, settle
 
@@ -45,6 +47,27 @@ def club_window(window: MainWindow, home: Path) -> MainWindow:
     app.store.close()
     open_on_blank_page(window, str(home / "club.secretariat"))
     return window
+
+
+def test_questions_on_pasted_participants_leave_the_buttons_on_the_screen(demo_window: MainWindow) -> None:
+    actions, detail, _row = show_priced_registration(demo_window)
+    actions.open_import(detail, "Nom\tPrénom\tAdultes\tEnfants\tTombola\tTotal\tChèque\nRoy\tLuc\t2\t1\t4\t45\t45")
+
+    walk(demo_window, may_scroll=True)
+    close_dialogs(demo_window)
+
+
+def test_a_dialog_returns_within_the_window_once_its_content_has_shrunk(window: MainWindow) -> None:
+    dialog = ModalDialog(window, "Titre")
+    content = QWidget()
+    dialog.body.addWidget(content)
+    dialog.open()
+    for size in (1200, 100):
+        content.setMinimumSize(size, size)
+        settle(window)
+
+    walk(window)
+    dialog.reject()
 
 
 @pytest.mark.parametrize("width", [911, 1366])

@@ -36,6 +36,11 @@ SHORT_WINDOW_HEIGHT = 600
 """Windows below this height use tighter layouts."""
 
 
+def _compute_available_size(window: QWidget) -> QSize:
+    is_short_window = window.height() < theme.current().px(SHORT_WINDOW_HEIGHT)
+    return window.size() - QSize(48, 12 if is_short_window else 48)
+
+
 class DialogBackdrop(QWidget):
     """Dim the window behind a dialog, without intercepting the mouse."""
 
@@ -227,8 +232,7 @@ class ModalDialog(QDialog):
                 self.resize(self._preferred_size)
             return
 
-        is_short_window = window.height() < theme.current().px(SHORT_WINDOW_HEIGHT)
-        available = window.size() - QSize(48, 12 if is_short_window else 48)
+        available = _compute_available_size(window)
         hint = self._preferred_size or self.sizeHint().expandedTo(QSize(440, 0))
         self.resize(hint.boundedTo(available).expandedTo(self.minimumSizeHint().boundedTo(available)))
         self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
@@ -241,6 +245,14 @@ class ModalDialog(QDialog):
         """Fit the dialog again, since at start-up it may open before the window has its full size."""
         if self._preferred_size is not None and self.isVisible():
             self._fit_to_window()
+
+    def event(self, event: QEvent) -> bool:
+        """Return within the window after content that has since shrunk made the dialog outgrow it."""
+        if event.type() == QEvent.Type.LayoutRequest and self.isVisible():
+            window = self.parentWidget()
+            if window is not None and window.isVisible() and self.size().boundedTo(window.size()) != self.size():
+                self.resize(self.size().boundedTo(_compute_available_size(window)))
+        return super().event(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Keep the dialog centred when its content makes it grow."""

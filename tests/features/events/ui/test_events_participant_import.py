@@ -104,6 +104,7 @@ def test_a_dropped_ticket_file_is_imported_from_the_keyboard_and_adds_nothing_th
     dialog = drop(file, screen.page.panel, user)
     assert dialog.choices.title.text() == "Quel Julien Marchand\u202f?"
     assert dialog.record.text() == "Inscrire 8 personnes"
+    assert dialog.size().boundedTo(screen.page.size()) == dialog.size()
     assert_no_cut_text(dialog, allow_elided=True)
     assert_within_reach(dialog)
     assert_accessible(dialog)

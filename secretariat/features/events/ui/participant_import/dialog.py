@@ -217,6 +217,9 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
         if is_first:
             has_choices = bool(self.plan.count(ParticipantImportAction.CHOOSE))
+            if has_choices and self.figures.is_complete and self.questions.is_complete and self.payments.isHidden():
+                self._prefers_list = True  # the only open questions are in the list
+                self.update_layout()
             is_answering = self._questions_row.isAncestorOf(self.focusWidget() or self)
             self._select_next_question(takes_focus=(self.is_of_file or has_choices) and not is_answering)
             if not is_answering and not self._is_on_columns and not self.figures.focus_problem():

@@ -67,6 +67,14 @@ _SHORT_BELOW = 560
 
 _QUESTIONS_SHARE = 0.3  # of the dialog's height, above which the questions would squeeze the list
 
+_MIN_QUESTIONS_HEIGHT = 112
+
+_MIN_LIST_HEIGHT = 100  # less than its empty state would keep, even unseen
+
+_MIN_PROBLEM_HEIGHT = 34  # Qt would keep room for its text wrapped at the narrowest
+
+_MIN_ENCODING_WIDTH = 110
+
 _TEXT_WIDTH = 352
 
 _NARROW_TEXT_WIDTH = 256
@@ -129,13 +137,16 @@ class ParticipantImportFrame(ModalDialog):
         self.columns = button(_("Columns"), "link", icon="columns", compact=True)
         self.more = button(_("Paste more lines"), "link", icon="plus", compact=True, tip="Ctrl+V")
         self.encoding = EncodingField()
+        self.encoding.setMinimumWidth(theme.current().px(_MIN_ENCODING_WIDTH))
         self._bar = wrap_layout(row(self.chips, None, self.encoding, self.columns, self.more))
 
         self.problem = ResultStrip("bad")
+        self.problem.setMinimumHeight(theme.current().px(_MIN_PROBLEM_HEIGHT))
         self.empty = EmptyState("people", "", has_help=False)
         self._table_card = wrap_in_card(self.table)
         self._empty_panel = make_centred_panel(self.empty)
         self._lines = make_stack(self._table_card, self._empty_panel)
+        self._lines.setMinimumHeight(theme.current().px(_MIN_LIST_HEIGHT))
         self._middle = Panel("surface", margins=(26 if is_of_file else 16, 12, 16, 14), spacing=10)
 
         self.questions = ValueQuestionList(scrolls=False)
@@ -149,7 +160,7 @@ class ParticipantImportFrame(ModalDialog):
         self.cards = Panel("surface", margins=(26, 8, 26, 8), spacing=8)
         self.cards.add(self.figures, self.questions, self.payments, None)
         self._questions_row = ScrollColumn(self.cards)
-        self.pages = make_stack(wrap_layout(column((self._questions_row, 1), wrap_layout(panes), spacing=0)))
+        self.pages = make_stack(wrap_layout(column((self._questions_row, 100), (wrap_layout(panes), 1), spacing=0)))
 
         set_layout_spacing(self.body, spacing=0)
         self.accepts_losses = QCheckBox(_("Import the rest anyway"))
@@ -315,7 +326,7 @@ class ParticipantImportFrame(ModalDialog):
         shows_list = self._prefers_list or not takes_turns
 
         self._questions_row.setVisible(has_questions and not (takes_turns and shows_list))
-        self._questions_row.setMinimumHeight(min(needed, room))
+        self._questions_row.setMinimumHeight(min(needed, theme.current().px(_MIN_QUESTIONS_HEIGHT)))
         self._questions_row.setMaximumHeight(min(needed, room) if shows_list else self.maximumHeight())
         self.switch.setVisible(takes_turns and self.pages.currentIndex() == 0)
         self.switch.setText(_("See the questions") if shows_list else _("See the list"))
