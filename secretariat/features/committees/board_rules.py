@@ -84,6 +84,7 @@ class ElectionResult(Struct, frozen=True, kw_only=True):
         board_seats: Whether those who are not in the bureau afterwards sit on the board.
         renewed_ids: Those who stay in the elected committee even without an office, as another vote elects them.
         doubtful_ids: Those whose seat the election puts at stake and does not renew.
+        departed_ids: Those who have left the association or their organisation, and still hold a seat.
     """
 
     kind: CommitteeKind
@@ -95,6 +96,7 @@ class ElectionResult(Struct, frozen=True, kw_only=True):
     board_seats: Mapping[int, bool]
     renewed_ids: Collection[int]
     doubtful_ids: Collection[int]
+    departed_ids: Collection[int] = ()
 
     @property
     def seat(self) -> Seat:
@@ -234,6 +236,7 @@ def _decide_line(
     answer = _find_answer(person_id, former, line, result)
     is_seated = bool(line.seat & result.seat or line.seat is Seat.BUREAU)
     is_open = has_assumed_seat or bool(contested - taken) or (person_id in result.doubtful_ids and is_seated)
+    is_open = is_open or (person_id in result.departed_ids and not granted)
     if answer is not None and answer is not line.seat and granted in answer:
         line = replace(line, seat=answer)
         if former.seat & Seat.BUREAU and not answer & Seat.BUREAU:

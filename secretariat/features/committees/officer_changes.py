@@ -17,6 +17,7 @@ from secretariat.features.committees.board_rules import ElectionResult, Seat, de
 from secretariat.features.committees.board_writer import BoardWriter, delete_mandate, end_at_successor, to_json
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.queries.board import HeldSeats, build_board_line, group_seats, load_board_mandates
+from secretariat.features.committees.queries.committee_readers import load_departure_reasons
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import (
     CommitteeKind,
@@ -62,9 +63,12 @@ class ElectionWriter(BoardWriter):
         # A term that has run out is held until the election says what becomes of it.
         rows = load_board_mandates(self._unit.session, self._day, self._commission_id)
         held = [*select_last_known(rows, eve), *(row for row in rows if row.starts_on == self._day)]
-        self.read(row for row in held if self._day < get_actual_end(row))
+        held = [row for row in held if self._day < get_actual_end(row)]
+        self.read(held)
 
-        outcomes = decide_board(self.lines, result)
+        departures = load_departure_reasons(self._unit.session, held, self._day) if result.elected else {}
+        departed_ids = {row.person_id for row in held if row.id in departures}
+        outcomes = decide_board(self.lines, replace(result, departed_ids=departed_ids))
         self.write({row.person_id: row.line for row in outcomes}, result.bureau_entrant_ids)
         decided_ids = [row.person_id for row in outcomes if not row.is_undecided]
         self.confirm_due_terms(result.staying_ids if result.sharing_ids is None else decided_ids)

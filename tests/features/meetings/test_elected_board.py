@@ -18,6 +18,8 @@ from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models.voting import Election
 from secretariat.features.meetings.voting.commands import StatedCandidate
 from secretariat.features.meetings.voting.queries.elections import SHARING_KEY
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.board_entry import enter_officers
 from tests.helpers.services.office_elections import Club
 
@@ -112,6 +114,22 @@ def test_a_co_treasurer_who_is_entered_by_hand_joins_the_treasurer(club):
 
     signers = {(row.name, row.title) for row in club.app.association.signers()}
     assert signers >= {("Bruno Caron", "Trésorier"), ("Denise Roy", "Co-trésorière")}
+
+
+@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
+def test_any_election_asks_whether_a_director_who_left_the_association_stays(club, clock, kind):
+    enter_board(club)
+    club.app.members.change_state(ChangeState(party_id=club.etienne, state=State.RESIGNED, since=club.app.today))
+    clock.instant += timedelta(days=30)
+    meeting_id = club.add_meeting(club.app.today)
+
+    election_id = club.elect((Office.PRESIDENT, club.denise), committee_id=kind, meeting_id=meeting_id)
+
+    assert club.list_undecided(election_id) == {club.etienne}
+    club.let_undecided_go(election_id)
+    assert not club.list_undecided(election_id)
+    clock.instant += timedelta(days=1)  # A seat that nobody takes over is held until the end of its last day.
+    assert club.seats() == ["Alice", "Bruno", "Denise"]
 
 
 def test_an_answer_cannot_unseat_a_winner(club):
