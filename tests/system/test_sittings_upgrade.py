@@ -62,7 +62,7 @@ RESULTS = (
     "Le scrutin est secret.",
     "| Lucie Vannier | 7 | élu(e) |",
     "| Omar Sablier | 4 | élu(e) |",
-    "Inès Dortignac et Paul Rol, par 7 voix pour et 1 abstention.",
+    "Inès Dortignac et Paul Rol, par 7 voix pour et une abstention.",
     "Cette résolution n’est pas mise aux voix.",
 )
 

@@ -2,25 +2,26 @@
 
 import io
 from collections.abc import Iterator
-from datetime import date, time
+from datetime import date, time, timedelta
 from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import get_language, set_language
-from secretariat.core.questions import answering
+from secretariat.core.questions import answering, answering_choices
 from secretariat.features.association.commands import CompleteSender, NameSigner
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.planning.rules.agenda_years import compute_agenda_years
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
-from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rules.members import Channel
@@ -30,7 +31,7 @@ from tests.helpers.meetings import read_rendered_minutes
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.real_statutes import record_statutes
 from tests.helpers.services.board_entry import enter_officers
-from tests.helpers.services.holding import tick
+from tests.helpers.services.holding import name_chair, tick
 from tests.helpers.services.meetings_sample import list_convocations
 
 pytestmark = pytest.mark.gate
@@ -122,6 +123,32 @@ def test_finishing_points_out_convocations_not_marked_as_sent(app: Application, 
 
     issues = {issue.target: issue.text for issue in app.minutes.page(meeting_id).issues}
     assert issues["mailing"] == "La convocation d’un membre n’est pas notée comme envoyée."
+
+
+@pytest.mark.parametrize("answer", [(1,), (None,), None])
+def test_finishing_asks_when_unconfirmed_convocations_left(
+    app: Application, clock: FixedClock, families: Families, answer: tuple[int | None] | None
+) -> None:
+    posted_on = app.today + timedelta(days=1)
+    meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=20), starts=time(20), room="A")
+    meeting_id = app.meetings.save_meeting(meeting)
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Questions", ballot=Ballot.NONE))
+    letters = app.meetings.convocation_letters(meeting_id)
+    queue_mailing(app, letters, {families.monique: (Channel.PAPER,)}, enclosures=(), sender=SENDER, held_s=0)
+    clock.instant += timedelta(days=25)
+    app.meetings.record_presence(
+        RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=families.monique)
+    )
+    name_chair(app, meeting_id, "Françoise Allain", "Sophie Martin")
+
+    questions = []
+    with answering_choices(lambda question: questions.append(question) or answer):
+        app.minute_book.finish(meeting_id)
+
+    assert [len(days) for question in questions for _label, days in question.fields] == [21]
+    is_posted = answer == (1,)
+    assert app.meetings.detail(meeting_id).convened_on == (posted_on if is_posted else None)
+    assert ("par courrier" in read_rendered_minutes(app, meeting_id)) is is_posted
 
 
 def test_frozen_roll_ignores_a_later_voting_age(app: Application, families: Families) -> None:

@@ -193,7 +193,7 @@ def test_election_sentence_states_only_what_was_entered(club):
     assert restate_election() == f"L’assemblée élit {names}."
     assert (
         restate_election(for_count=5, abstention_count=1)
-        == f"L’assemblée élit {names}, par 5 voix pour et 1 abstention."
+        == f"L’assemblée élit {names}, par 5 voix pour et une abstention."
     )
     assert restate_election(stated=StatedResult(is_unanimous=True), is_accepted=True) == (
         f"L’assemblée élit à l’unanimité {names}. Les personnes élues acceptent leurs fonctions."
@@ -410,7 +410,7 @@ def test_a_rejected_list_is_recorded_and_gives_the_offices_back(club):
     election_id = club.elect((Office.PRESIDENT, club.denise), for_count=4, against_count=1)
     club.elect((Office.PRESIDENT, club.denise), for_count=1, against_count=4, election_id=election_id)
     assert club.officers() == FIRST_OFFICERS
-    assert club.statement() == "L’assemblée n’élit pas Mme Denise Roy comme présidente (1 voix pour et 4 contre)."
+    assert club.statement() == "L’assemblée n’élit pas Mme Denise Roy comme présidente (une voix pour et 4 contre)."
 
 
 def test_merged_and_erased_people_are_offered_only_where_they_stood(club):

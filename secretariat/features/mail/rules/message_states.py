@@ -9,6 +9,7 @@ from datetime import date
 
 from secretariat.core.i18n import N_, TextChoices, _
 from secretariat.core.locale_formatting import format_date
+from secretariat.features.members.rules.members import Channel
 
 
 class MessageState(TextChoices):
@@ -42,6 +43,14 @@ NEEDS_REVIEW_STATES = UNDELIVERED_STATES | {MessageState.UNCERTAIN}
 
 MANUAL_SEND_STATES = frozenset({MessageState.DRAFTED, MessageState.PRINTED})
 """States of messages that a user has to send and confirm."""
+
+SENT_STATE_BY_CHANNEL = {
+    Channel.EMAIL: MessageState.ACCEPTED,
+    Channel.PAPER: MessageState.POSTED,
+    Channel.REGISTERED: MessageState.POSTED,
+    Channel.HAND: MessageState.HANDED,
+}
+"""State of a message once a user confirms that she sent it."""
 
 IN_PROGRESS_STATES = frozenset({MessageState.WAITING, MessageState.SENDING, MessageState.LATER})
 """States of e-mails that the program is still trying to deliver."""

@@ -39,6 +39,7 @@ from secretariat.features.mail.rules.message_states import (
     MANUAL_SEND_STATES,
     NEEDS_REVIEW_STATES,
     SEND_DELAY_S,
+    SENT_STATE_BY_CHANNEL,
     SENT_STATES,
     MessageState,
     StaleReason,
@@ -54,12 +55,6 @@ from secretariat.formats.bounce_parser import parse_bounce
 from secretariat.net.smtp_replies import TOO_LARGE_REPLY
 
 _MAX_STALE_CHECKS = 200
-_SENT_STATE_BY_CHANNEL = {
-    Channel.EMAIL: MessageState.ACCEPTED,
-    Channel.PAPER: MessageState.POSTED,
-    Channel.REGISTERED: MessageState.POSTED,
-    Channel.HAND: MessageState.HANDED,
-}
 
 
 class MessageStateError(UserError):
@@ -162,7 +157,7 @@ class DeliveryTrackingActions(OutboxBase):
                 )
 
             for message in messages:
-                message.state = _SENT_STATE_BY_CHANNEL[message.channel]
+                message.state = SENT_STATE_BY_CHANNEL[message.channel]
                 message.state_at = unit.now
                 message.sent_on = day
 

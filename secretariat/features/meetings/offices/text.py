@@ -108,11 +108,11 @@ def describe_list_vote(vote: ListVote) -> Iterator[str]:
 def _format_counts(for_count: int | None, against_count: int | None, abstention_count: int | None) -> str:
     if for_count is None:
         return ""
-    votes = [ngettext("{count} vote for", "{count} votes for", for_count)]
+    votes = [ngettext("one vote for", "{count} votes for", for_count)]
     if against_count:
-        votes.append(ngettext("{count} against", "{count} against", against_count))
+        votes.append(ngettext("one against", "{count} against", against_count))
     if abstention_count:
-        votes.append(ngettext("{count} abstention", "{count} abstentions", abstention_count))
+        votes.append(ngettext("one abstention", "{count} abstentions", abstention_count))
     return format_list(votes)
 
 

@@ -42,7 +42,7 @@ class ElectedBoardDialog(FactDialog):
         self, context: UiContext, parent: QWidget, board: ElectedBoard, save: Callable[[RecordElection], object]
     ) -> None:
         table = BoardTable(board.people, board.organisations, is_commission=board.is_commission)
-        subtitle = _("This table will be saved, printed in the minutes and declared to the prefecture.")
+        subtitle = _("This table will give the list of officers for the prefecture.")
         title = _("Who is in office after the election?")
         super().__init__(
             context, parent, title, "" if board.is_commission else subtitle, height=680, width=1200, form=table

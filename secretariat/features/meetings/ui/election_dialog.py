@@ -384,7 +384,8 @@ class _ElectionForm:
 
     def _add_member(self, line: str, member: SittingMember) -> None:
         self._form.add(_name_person_field(line), _("In office"), build_fixed_text(member.name), 3)
-        results = [(_Result.STAYS, _("Does not stand")), (_Result.ELECTED, _("Re-elected"))]
+        stays = _("Does not stand") if member.is_due else _("Term running")
+        results = [(_Result.STAYS, stays), (_Result.ELECTED, _("Re-elected"))]
         if member.is_undated:
             results.append((_Result.NEWCOMER, _("First election")))
         self._add_result_fields(line, results)

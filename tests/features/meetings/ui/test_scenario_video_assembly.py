@@ -71,7 +71,7 @@ MINUTES = (
     "Le quorum est atteint : 14 présents ou représentés sur 17, pour 9 requis.",
     "L’assemblée élit au conseil d’administration : • M. Noé Blanchard • Mme Maud Colin • M. Yanis Ferrand"
     " • Mme Inès Garnier • Mme Zoé Marchal • M. Hugo Perrin • Mme Léa Roux • M. Élie Tessier • Mme Alice Vidal",
-    "Vote sur toute la liste : 12 voix pour, 1 contre et 1 abstention.",
+    "Vote sur toute la liste : 12 voix pour, une contre et une abstention.",
     "Présidente de séance",
 )
 

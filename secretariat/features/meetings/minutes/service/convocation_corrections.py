@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from datetime import date
+from collections import defaultdict
+from datetime import date, timedelta
 from zoneinfo import ZoneInfo
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_date
-from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.questions import ActionQuestion, ChoiceQuestion, Choices, ask_choices, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import VotingRightsCutoff
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules.message_states import MessageState
+from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, SENT_STATE_BY_CHANNEL, MessageState
 from secretariat.features.meetings.minutes.commands import CorrectSendingDates, RecordExternalConvocation
 from secretariat.features.meetings.minutes.mutations import lock_unsigned_meeting
 from secretariat.features.meetings.models.meetings import Meeting
@@ -25,9 +26,9 @@ from secretariat.features.meetings.queries.meetings import (
     load_meeting_statutes,
     load_postponement_rows,
 )
-from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
+from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.service.convocation_sending import mark_convened
+from secretariat.features.meetings.service.convocation_sending import mark_convened, on_convocations_sent
 from secretariat.features.meetings.service.frozen_roll import offer_roll_update
 from secretariat.features.meetings.service.postponement import replace_postponements
 from secretariat.features.meetings.service_base import MeetingsServiceBase
@@ -92,6 +93,55 @@ class ConvocationCorrectionActions(MeetingsServiceBase):
                 meeting.convened_on = convened_on
                 _offer_roll_of_convocation_day(unit, meeting, today)
             unit.touch(meeting)
+
+
+def settle_unconfirmed_convocations(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Ask when the letters and drafts that nobody confirmed were sent, because the minutes say how members were told.
+
+    No day is proposed. They stay unsent if the user says so, or where nobody can be asked.
+    """
+    if meeting.convocation_channel:  # The user has described the convocation herself.
+        return
+
+    zone = ZoneInfo(meeting.time_zone)
+    last_day = min(meeting.held_on, today)
+    batches: dict[tuple[date, Channel], list[Message]] = defaultdict(list)
+    for message in load_unsent_convocations(unit.session, meeting.id):
+        prepared_on = message.state_at.astimezone(zone).date()
+        is_original = not unit.get(Mailing, message.mailing_id).is_erratum
+        if is_original and message.state in MANUAL_SEND_STATES and prepared_on <= last_day:
+            batches[prepared_on, message.channel].append(message)
+    if not batches:
+        return
+
+    keys = sorted(batches, key=lambda key: (key[0], key[1].value))
+    for (prepared_on, channel), delay in zip(keys, _ask_sending_delays(keys, last_day), strict=False):
+        if delay is None:
+            continue
+        for message in batches[prepared_on, channel]:
+            message.state = SENT_STATE_BY_CHANNEL[channel]
+            message.state_at = unit.now
+            message.sent_on = prepared_on + timedelta(days=delay)
+        on_convocations_sent(unit, unit.get(Mailing, batches[prepared_on, channel][0].mailing_id))
+
+
+@screen_language()
+def _ask_sending_delays(batches: list[tuple[date, Channel]], last_day: date) -> Choices:
+    """Ask how many days after its preparation each batch of convocations left; empty where nobody can be asked."""
+    fields = []
+    for prepared_on, channel in batches:
+        way = _(CONVOCATION_WAYS[channel.value])
+        title = _("Convocations of {date}: day sent {way}", date=format_date(prepared_on), way=way)
+        days = (prepared_on + timedelta(days=delay) for delay in range((last_day - prepared_on).days + 1))
+        fields.append((title, tuple(format_date(day) for day in days)))
+
+    question = ChoiceQuestion(
+        title=_("When were the convocations sent?"),
+        text=_("Some are not marked as sent. The minutes will follow your answer."),
+        fields=tuple(fields),
+        no_choice=_("They were not sent"),
+    )
+    return ask_choices(question) or ()
 
 
 def _offer_to_mark_letters_posted(unit: WriteUnit, meeting: Meeting, sent_on: date, channel: Channel) -> None:

@@ -43,6 +43,7 @@ from secretariat.features.meetings.minutes.queries.seals import (
     load_seal_rows,
 )
 from secretariat.features.meetings.minutes.rules.signing_line import format_signing_line
+from secretariat.features.meetings.minutes.service.convocation_corrections import settle_unconfirmed_convocations
 from secretariat.features.meetings.minutes.service.filing_pack import FilingPackActions
 from secretariat.features.meetings.minutes.service.integrity_verification import MinuteBookVerificationActions
 from secretariat.features.meetings.minutes.service.mailings import MinutesMailingActions
@@ -54,6 +55,7 @@ from secretariat.features.meetings.rules.minutes_text import remove_empty_headin
 from secretariat.features.meetings.rules.states import (
     HELD_MEETING_STATES,
     MeetingState,
+    MinutesKind,
     MinutesState,
 )
 from secretariat.features.meetings.service.frozen_roll import freeze_final_roll
@@ -108,6 +110,8 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
 
             minutes = get_or_create_minutes(unit, meeting)
             minutes.closes = closes or minutes.closes
+            if minutes.kind is not MinutesKind.SHORT:  # Notes do not say how members were convened.
+                settle_unconfirmed_convocations(unit, meeting, today)
             if removes_empty_headings:
                 store_text(unit, meeting, minutes, remove_empty_headings(load_text(unit.session, meeting)))
             _finish_draft(unit, meeting, on or today, collapse_spaces(place), today)
