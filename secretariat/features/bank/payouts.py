@@ -18,7 +18,8 @@ from secretariat.features.association.queries import load_currency, load_first_u
 from secretariat.features.bank.queries.conditions import build_unmatched_filter, is_unmatched
 from secretariat.features.bank.rules.matchers.scores import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import BankMovement
-from secretariat.features.dues.models import OrderItem
+from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, OrderItem
+from secretariat.features.ledger.bank_dates import bring_forward
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_default_account_id
@@ -49,16 +50,26 @@ def cover_payout(unit: WriteUnit, line: BankMovement, online: Account) -> None:
     if _confirm_move(unit, payments, online, -balance):
         for payment in payments:
             payment.account_id = online.id
+            bring_forward(unit, payment, line.booked_on)
 
 
 def _load_card_payments(session: Session, line: BankMovement) -> Sequence[Transaction]:
-    """Load the unlocked card payments before a line that no bank statement has shown, oldest first."""
+    """Load the unlocked card payments that may precede a line and that no bank statement has shown, oldest first.
+
+    A payment that its list did not date bears the day of the import, which may be long after its payout.
+    """
     first_on = max(line.booked_on - timedelta(days=MAX_GAP_DAYS), load_first_unlocked_date(session))
+    if line.booked_on < first_on:
+        return []
+
+    operation = Transaction.operation
+    is_undated = operation.startswith(LIST_OPERATION_PREFIX) & ~operation.endswith(DATED_OPERATION_SUFFIX)
     query = select(Transaction).where(
         Transaction.account_id.in_((line.account_id, load_default_account_id(session))),
         Transaction.method == PaymentMethod.CARD,
         Transaction.amount > ZERO,
-        Transaction.booked_on.between(first_on, line.booked_on),
+        Transaction.booked_on >= first_on,
+        (Transaction.booked_on <= line.booked_on) | is_undated,
         Transaction.cancelled_on.is_(None),
         ~Transaction.is_cleared,
         is_unmatched(),

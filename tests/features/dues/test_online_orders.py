@@ -219,7 +219,7 @@ def test_order_imported_without_its_reference_is_not_counted_again_by_both_lists
     club.import_ordinary_list(FAMILY_ORDER)
 
     club.import_members(FAMILY_ORDER, with_gifts=False)
-    assert club.figures() == {"Banque": 160, "Cotisations": 160}
+    assert club.figures() == {"HelloAsso": 160, "Cotisations": 160}
 
     club.import_payments(FAMILY_ORDER)
     assert club.figures() == {"HelloAsso": 170, "Cotisations": 160, "Dons": 10}
@@ -274,6 +274,30 @@ def test_payout_of_an_ordinary_list_is_in_the_bank_once_if_it_comes_after_the_ne
     club.import_members(FAMILY_ORDER, with_gifts=False)
     import_payout(club.app, OCTOBER, 170)
     assert club.figures() == {"Banque": 170, "HelloAsso": 160 - 170, "Cotisations": 160}
+
+
+def import_undated_payment(club: Club, means: str) -> None:
+    listed = f"Nom;Prénom;Tarif;Montant payé;Mode de paiement\nBlanc;Hugo;Adulte;120;{means}\n"
+    import_members_list(club.app, listed.encode())
+
+
+@pytest.mark.parametrize("means", ["HelloAsso", ""])
+def test_order_gives_its_account_and_date_to_an_undated_payment_of_a_list(club: Club, means: str) -> None:
+    import_undated_payment(club, means)
+    club.import_members(build_adult_order(1, "Hugo Blanc"))
+    assert [(payment.paid_on, payment.method) for payment in club.app.dues.payments()] == [(DAY, PaymentMethod.CARD)]
+
+    import_payout(club.app, OCTOBER, 120)
+    import_undated_payment(club, means)
+    assert club.figures() == {"Banque": 120, "Cotisations": 120}
+
+
+def test_payout_finds_the_undated_card_payments_of_a_list_imported_later(club: Club) -> None:
+    listed = "Nom;Prénom;Tarif;Montant payé;Mode de paiement\nBlanc;Hugo;Adulte;120;CB\nRoux;Léa;Enfant;80;HelloAsso\n"
+    import_members_list(club.app, listed.encode())
+    import_payout(club.app, OCTOBER, 200)
+    assert club.figures() == {"Banque": 200, "Cotisations": 200}
+    assert [payment.paid_on for payment in club.app.dues.payments()] == [OCTOBER, OCTOBER]
 
 
 def count_an_order_twice(club: Club) -> SampleOrder:

@@ -1,6 +1,6 @@
 """Make an online order count once when an ordinary list of members, without references, recorded it first."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from functools import cached_property
 
@@ -12,15 +12,16 @@ from secretariat.features.dues.importing.order_book import OrderBook
 from secretariat.features.dues.importing.order_money import (
     sum_row_amounts,
 )
-from secretariat.features.dues.models import LIST_OPERATION_PREFIX
+from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,
     UnlinkedPayment,
     load_unlinked_payments,
 )
+from secretariat.features.ledger.bank_dates import redate_transaction
 from secretariat.features.ledger.bank_models import BankMatch
 from secretariat.features.ledger.models import Account, Payment, Transaction
-from secretariat.features.ledger.queries.accounts import load_account_balances
+from secretariat.features.ledger.receiving import get_or_create_online_account_id
 from secretariat.features.ledger.reversals import reverse_payment
 from secretariat.features.ledger.rules.kinds import (
     AccountKind,
@@ -29,7 +30,7 @@ from secretariat.features.ledger.rules.kinds import (
 
 
 class ListedCardPayments:
-    """The card payments that ordinary lists recorded. ``orders`` are all the known ones, by reference."""
+    """The card payments recorded without their order. ``orders`` are all the known ones, by reference."""
 
     def __init__(self, unit: WriteUnit, book: OrderBook, orders: Mapping[str, OnlineOrder]) -> None:
         self._unit = unit
@@ -41,18 +42,35 @@ class ListedCardPayments:
     def _unlinked(self) -> dict[int, list[UnlinkedPayment]]:
         return load_unlinked_payments(self._session, self._orders.values())
 
-    def cover_payouts(self, payment_ids: Collection[int]) -> None:
-        """Take out of the bank account the orders that an ordinary list put there, if their payout is there too."""
-        payments = [self._unit.get(Payment, payment_id) for payment_id in sorted(payment_ids)]
-        payments = [payment for payment in payments if _is_from_ordinary_list(payment) and self._is_untouched(payment)]
-        online = find_record_by(self._session, Account.kind, AccountKind.ONLINE) if payments else None
-        if online is None or load_account_balances(self._session)[online.id] >= 0:
-            return
+    def move_online(self, orders: Iterable[OnlineOrder]) -> None:
+        """Move to the online account the payments that card orders recognised, and date those that a list did not.
 
-        first_on = online.opened_on or date.min
-        moved = [payment for payment in payments if payment.account_id != online.id and payment.paid_on >= first_on]
-        for payment in moved:
-            payment.account_id = online.id
+        Left in the bank account, they would count there again with their payout.
+        """
+        days = {
+            item.payment_id: item.ordered_on
+            for order in orders
+            for item in order.items
+            if item.payment_id and item.method is PaymentMethod.CARD
+        }
+        moved = []
+        for payment_id, ordered_on in days.items():
+            payment = self._unit.get(Payment, payment_id)
+            if payment.cancelled_on is not None or not self._is_untouched(payment):
+                continue
+
+            payment.method = PaymentMethod.CARD
+            if _is_undated(payment) and redate_transaction(self._unit, payment, min(ordered_on, self._book.today)):
+                payment.operation = f"{payment.operation}{DATED_OPERATION_SUFFIX}"
+
+            account = self._unit.get(Account, payment.account_id)
+            if account.kind is AccountKind.ONLINE or _is_in_opening_balance(payment, account):
+                continue
+            online = self._unit.get(Account, get_or_create_online_account_id(self._unit))
+            if not _is_in_opening_balance(payment, online):
+                payment.account_id = online.id
+                moved.append(payment)
+
         if moved:
             note = _(
                 "Online payments of {amount} were moved from the bank to the account “{name}”, so that their payout "
@@ -92,3 +110,12 @@ def _is_from_ordinary_list(payment: Payment) -> bool:
     """Return whether a card payment that still counts came from a list that was read without its orders."""
     is_listed = (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
     return is_listed and payment.method is PaymentMethod.CARD and payment.cancelled_on is None
+
+
+def _is_undated(payment: Payment) -> bool:
+    """Return whether a card payment came from a list that gave it no date."""
+    return _is_from_ordinary_list(payment) and not (payment.operation or "").endswith(DATED_OPERATION_SUFFIX)
+
+
+def _is_in_opening_balance(payment: Payment, account: Account) -> bool:
+    return payment.paid_on < (account.opened_on or date.min)

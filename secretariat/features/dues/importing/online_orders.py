@@ -80,7 +80,7 @@ class OrderRecorder:
                 raise UserError(N_("Somebody has just imported these orders. Import the file again."))
 
         recorded_ids = {item.payment_id for new in listed for item in new.items if item.payment_id}
-        self._listed_payments.cover_payouts(recorded_ids)
+        self._listed_payments.move_online(listed)
         self._refund_listed_items(refunded_item_ids)
 
         for order, new in zip(orders, listed, strict=True):
