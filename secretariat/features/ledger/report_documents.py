@@ -47,11 +47,17 @@ def write_financial_report_pdf(
 
     with create_pdf(target, title=title, author=letterhead.name, invariant=invariant) as pdf:
         heading = Block(tuple(build_heading_strips(title, notes, wide=TEXT_WIDTH)))
-        for density in _list_densities(tables, report.currency):
-            first_page = [heading, *_iter_blocks(tables[:_RESULT_TABLE_COUNT], report.currency, density)]
+        comment = list(_iter_comment_blocks(report.comment))
+        densities = _list_densities(tables, report.currency)
+
+        # A slightly smaller type is better than a second page for the last lines.
+        attempts = [(density, tables, comment) for density in densities[:2]]
+        attempts += [(density, tables[:_RESULT_TABLE_COUNT], []) for density in densities]
+        for density, first_tables, ending in attempts:
+            first_page = [heading, *_iter_blocks(first_tables, report.currency, density), *ending]
             if len(paginate_document(pdf, first_page)) == 1:
                 break
-        blocks = [heading, *_iter_blocks(tables, report.currency, density), *_iter_comment_blocks(report.comment)]
+        blocks = [heading, *_iter_blocks(tables, report.currency, density), *comment]
         return write_block_pages(pdf, letterhead, title, blocks)
 
 

@@ -269,6 +269,16 @@ def test_the_pdf_has_two_pages_even_with_every_category(club: Application) -> No
     assert "Budget 2025-2026" not in text
 
 
+@pytest.mark.release
+def test_the_pdf_takes_no_second_page_for_a_few_figures(app: Application) -> None:
+    create_club(app)
+    for key in list(CategoryKey)[-12:]:
+        record(app, "-10", key)
+        pdf = BytesIO()
+        if app.ledger.write_report_pdf(app.ledger.report(2025), pdf) == 2:
+            assert extract_pdf_text(pdf.getvalue()).split("Page 1 sur 2")[1].count("€") > 4
+
+
 def test_the_activity_report_quotes_the_financial_report_until_it_is_frozen(club: Application) -> None:
     keys = ("income", "expenses", "result")
     assert [club.annual_report.report(2025).value(key) for key in keys] == [116400, 82170, 34230]
