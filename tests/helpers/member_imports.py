@@ -1,6 +1,6 @@
-"""Import a list of members as a user who, when asked, chooses the first rate and says that there are no instalments.
+"""Import a list of members as a user who, when asked, chooses the first rate, no instalments, and a deposit.
 
-The functions take the arguments of the service's methods. Call the service itself to test these two questions.
+The functions take the arguments of the service's methods. Call the service itself to test these questions.
 """
 
 from collections.abc import Callable
@@ -9,7 +9,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.member_import.commands import ImportMembers
-from secretariat.features.member_import.errors import UnchosenRateError, UnknownInstalmentsError
+from secretariat.features.member_import.errors import UnchosenRateError, UnknownDepositError, UnknownInstalmentsError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 
 
@@ -35,6 +35,11 @@ def _answer(attempt: Callable[[ImportAnswers], ImportReport], answers: ImportAns
         report = attempt(answers)
     except UnknownInstalmentsError:
         return _answer(attempt, replace(answers, payments=replace(answers.payments, has_instalments=False)))
+    except UnknownDepositError as error:
+        rate = str(error.values["rate"])
+        if rate in answers.full_prices:
+            raise
+        return _answer(attempt, replace(answers, full_prices={**answers.full_prices, rate: False}))
     except UnchosenRateError as error:
         if answers.default_rate:
             raise

@@ -91,7 +91,7 @@ def format_closing_issue(issue: ClosingIssue, currency: str) -> tuple[str, str]:
             return title, _("{account}: a transaction may be counted twice", account=issue.account)
         case ClosingIssueKind.LINES:
             title = ngettext("{count} bank line to match", "{count} bank lines to match", count)
-            return title, _("{amount}, not in the accounts yet", amount=amount)
+            return title, _("{amount} to match with your accounts", amount=amount)
         case ClosingIssueKind.BANK_DIFFERENCE:
             assert issue.amount is not None
             title = _(

@@ -41,6 +41,10 @@ class UnknownInstalmentsError(UserError):
     """Raised when the user has not said whether the campaign of a list of orders has instalments."""
 
 
+class UnknownDepositError(UserError):
+    """Raised when the user has not said whether orders below the price are deposits."""
+
+
 class UnpricedSeasonError(UserError):
     """Raised when a list is for a past season whose rates the user has not given."""
 

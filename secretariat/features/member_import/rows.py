@@ -123,7 +123,8 @@ class DepositQuestion(Struct, frozen=True, kw_only=True):
 
     rate: str
     text: str
-    is_full_price: bool
+    is_full_price: bool | None
+    """None until the user answers. Meanwhile, a preview counts a deposit."""
 
 
 class LoweredDue(Struct, frozen=True, kw_only=True):

@@ -42,7 +42,7 @@ def test_the_issue_of_unmatched_lines_states_income_and_expenses_separately(app:
     (gap,) = (gap for gap in accounts.issues if gap.lack is ClosingIssueKind.LINES)
     assert (
         flat(format_closing_issue(gap, "EUR")[1])
-        == "250,00 € encaissés et 900,00 € dépensés à enregistrer dans les comptes"
+        == "250,00 € encaissés et 900,00 € dépensés à rapprocher de vos comptes"
     )
     assert gap.amount == Decimal(-650)
     assert (

@@ -55,3 +55,16 @@ def test_orders_are_not_counted_as_paid_without_an_answer_on_instalments(run: Ru
 
     import_list(run, file, build_members_list(ORDER), "--no-instalments")
     assert "120" in run("--db", file, "payments", "list").out
+
+
+@pytest.mark.parametrize(("option", "asked"), [("--deposit", 120), ("--full-price", 83)])
+def test_order_below_the_price_is_not_imported_without_an_answer(run: Run, file: Path, option: str, asked: int) -> None:
+    content = build_members_list(SampleOrder(9001, DAY, "Eva Dumas", [OrderedMember("Eva Dumas", "Adulte", 83)]))
+    refusal = import_list(run, file, content, "--no-instalments")
+    assert "83,00" not in run("--db", file, "payments", "list").out
+    assert f'{option} "Adulte"' in refusal
+    assert f'{option} "Adulte"' in import_list(run, file, content, "--dry-run")
+
+    output = import_list(run, file, content, "--no-instalments", option, "Adulte")
+    assert "83,00" in run("--db", file, "payments", "list").out
+    assert f"{asked},00 € demandés" in " ".join(output.split())

@@ -32,6 +32,7 @@ from secretariat.features.member_import.errors import (
     TicketListError,
     UnchosenRateError,
     UndatedPaymentsError,
+    UnknownDepositError,
     UnknownInstalmentsError,
     UnknownListKindError,
     UnpricedSeasonError,
@@ -89,6 +90,10 @@ def add_import_command(members: Subparsers) -> None:
     price_help = _("take what was ordered at this rate as the whole price, not as a deposit")
     import_parser.add_argument(
         "--full-price", action="append", default=[], metavar=_("NAME"), dest="full_prices", help=price_help
+    )
+    deposit_help = _("take what was ordered at this rate as a deposit: the rest is owed")
+    import_parser.add_argument(
+        "--deposit", action="append", default=[], metavar=_("NAME"), dest="deposits", help=deposit_help
     )
 
     family_help = _("do not add to the rates the family discount that explains the list")
@@ -167,6 +172,9 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
         raise UnchosenRateError(message, refusal=error, choices=error.values["choices"]) from error
     except UnknownInstalmentsError as error:
         raise UnknownInstalmentsError(N_("{refusal} Add --instalments or --no-instalments."), refusal=error) from error
+    except UnknownDepositError as error:
+        message = N_('{refusal} Add --deposit "{rate}" or --full-price "{rate}".')
+        raise UnknownDepositError(message, refusal=error, rate=error.values["rate"]) from error
     except UnpricedSeasonError as error:
         message = N_("What were the {season} rates ({names})? Add --rate NAME=AMOUNT for each. Nothing was imported.")
         raise UnpricedSeasonError(message, **error.values) from error
@@ -402,7 +410,7 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
         year=arguments.year,
         proposals={f"{kind}:{line}": False for line in arguments.no_family for kind in ("family", "guardian", "split")},
         accepts_all=arguments.households,
-        full_prices=dict.fromkeys(arguments.full_prices, True),
+        full_prices=dict.fromkeys(arguments.deposits, False) | dict.fromkeys(arguments.full_prices, True),
         takes_family_discount=arguments.family_discount,
         lowers_dues=arguments.lower_dues,
         changes_protected_dues=arguments.change_dues,
@@ -436,8 +444,12 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
             discount=season.family_discount,
         )
     for deposit in season.deposit_questions:
-        if not deposit.is_full_price:
-            yield _("{orders}. This counts as a deposit, unless you import with --full-price.", orders=deposit.text)
+        if deposit.is_full_price is None:
+            yield _(
+                '{orders}. Add --deposit "{rate}" if the rest is owed, or else --full-price "{rate}".',
+                orders=deposit.text,
+                rate=deposit.rate,
+            )
 
     if season.protected_changes and not arguments.change_dues:
         yield _(

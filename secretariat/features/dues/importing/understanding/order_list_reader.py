@@ -292,7 +292,7 @@ class OrderListReader(DuesListReader):
         if self._ordered_enrolments:
             question = self._ordered_enrolments.questions.get(build_rate_key(purchase.listed_rate))
             if question:
-                item.is_full_price = question.is_full_price
+                item.is_full_price = bool(question.is_full_price)
         return item
 
     def _claim_recorded_payment(self, member: ListedMember, entry: ParsedDuesEntry) -> UnlinkedPayment | None:

@@ -229,7 +229,8 @@ class OrderedEnrolments(ListedEnrolments):
         if ordered >= usual or key in self.purchases.full_price_keys:
             return ordered
 
-        is_full_price = self._full_prices.get(key, is_free_price(purchase.listed_rate) or is_free_price(purchase.name))
+        is_free = is_free_price(purchase.listed_rate) or is_free_price(purchase.name)
+        is_full_price = self._full_prices.get(key, is_free or None)
         text = _(
             "{name}: {after} instead of {before}",
             name=purchase.listed_rate or _("Rate"),
