@@ -310,3 +310,10 @@ def test_the_result_shown_on_an_event_leaves_out_the_tax(
     text = flat(format_prices(app.events.detail(event_id)))
 
     assert text.endswith("résultat à ce jour 70,00 € · résultat prévu 270,00 €")
+
+
+def test_a_reminder_names_the_credit_note_that_lowers_its_invoice(app: Application, members: dict[str, int]) -> None:
+    issue(app, members["Écume"])
+    lower(app, 40)
+    for text in read_letter_texts(app.dues_letters.prepare_reminders([members["Écume"]]), members["Écume"]):
+        assert "AV-2027-0001" in text

@@ -49,6 +49,13 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date, *, is_remi
             format_sum(due.balance for due in dues),
         )
 
+    rows: list[tuple[str, ...]] = []
+    for due in dues:
+        day = format_short_date(due.due_on if is_reminder else due.called_on)
+        amounts = (format_sum([amount]) for amount in (due.called, due.paid, due.balance))
+        rows.append((due.label, _format_reference(due), day, *amounts))
+        rows += [("", note, "", "", "", "") for note in _list_credit_notes(due)]
+
     return LetterTable(
         titles=(
             pgettext("one year", "Dues") if dues[0].is_due else _("For"),
@@ -58,18 +65,14 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date, *, is_remi
             _("Received"),
             _("Left to pay"),
         ),
-        rows=tuple(
-            (
-                due.label,
-                _format_reference(due),
-                format_short_date(due.due_on if is_reminder else due.called_on),
-                *(format_sum([amount]) for amount in (due.called, due.paid, due.balance)),
-            )
-            for due in dues
-        ),
+        rows=tuple(rows),
         total=total_row,
         figures=frozenset({3, 4, 5}),
     )
+
+
+def _list_credit_notes(due: DueRow) -> list[str]:
+    return [_("Credit note {number}", number=number) for number in due.credit_notes]
 
 
 def _format_reference(due: DueRow) -> str:
@@ -142,7 +145,7 @@ def build_owed_shares_table(
         for share in separate_discounts(drop_free_lines(shares[due.id])):
             label = f"{share.label}, {due.label}" if has_several_years else share.label
             if due.invoice:
-                label += f" ({_format_reference(due)})"
+                label += f" ({', '.join((_format_reference(due), *_list_credit_notes(due)))})"
             lines.append(replace(share, label=label))
 
     # A reminder leaves out later instalments, and changes that have not taken effect yet.

@@ -53,6 +53,7 @@ class ReminderLetters(DebtLetters):
     """
 
     assembly: date | None = None
+    credit_notes: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # by number of the invoice they lower
     shares: Mapping[int, tuple[NamedShare, ...]] = field(default_factory=dict)  # by due id
 
     @property
@@ -86,7 +87,10 @@ class ReminderLetters(DebtLetters):
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the inherited block, but list each person's lines for a family or for dues with activities."""
-        dues = self._list_dated_dues(addressee)
+        dues = [
+            replace(due, credit_notes=self.credit_notes.get(due.invoice, ()))
+            for due in self._list_dated_dues(addressee)
+        ]
         has_activities = any(share.activity_id for due in dues for share in self.shares.get(due.id, ()))
         if placeholder == DUES_TABLE and (addressee.joint_ids or has_activities):
             return build_owed_shares_table(dues, self.shares, self.stationery.association.currency)

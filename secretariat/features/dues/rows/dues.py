@@ -94,6 +94,7 @@ class DueRow(Struct, frozen=True, kw_only=True):
     reason: str
     search_key: str
     invoice: str = ""  # number of the uncancelled invoice
+    credit_notes: tuple[str, ...] = ()  # numbers of those that lower it; only reminders load them
     is_invoice_mailed: bool = False  # it was sent, or is waiting to be
     invoice_sent_on: date | None = None
     reduction_percent: int | None = None

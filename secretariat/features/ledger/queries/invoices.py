@@ -163,6 +163,16 @@ def load_invoice_rows(
     return tuple(row for row in rows if wanted_ids.intersection(row.receivable_ids))
 
 
+def load_partial_credit_numbers(session: Session) -> dict[str, tuple[str, ...]]:
+    """Load by invoice number the numbers of its partial credit notes, in order of issue."""
+    note = alias(Invoice, "later")
+    query = select(Invoice.number, note.number).where(note.lowers_id == Invoice.id).order_by(note.id)
+    numbers: dict[str, tuple[str, ...]] = {}
+    for invoice, number in session.execute(query):
+        numbers[invoice] = (*numbers.get(invoice, ()), number)
+    return numbers
+
+
 def _load_lowered_items(
     session: Session, conditions: Sequence[ColumnElement[bool]]
 ) -> defaultdict[int, list[_ItemRow]]:
