@@ -160,6 +160,7 @@ def test_a_change_of_date_tells_the_waiting_list_that_it_still_waits(app: Applic
     edit_meal(app, meal, starts_on=date(2027, 6, 17), ends_on=date(2027, 6, 17))
     messages = read_messages(app, meal, "event_change")
     assert "reste confirmée" in messages["Anne Roy"]
+    assert re.search(r"Pour qui\W+Anne Roy", messages["Anne Roy"]), "her company may read it in her place"
     assert "Vous êtes toujours en liste d’attente." in messages["Luc Blin"]
     assert "votre place" not in messages["Luc Blin"]
 
