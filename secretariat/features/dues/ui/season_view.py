@@ -34,6 +34,7 @@ from secretariat.features.dues.routes import (
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import PaymentScope
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
+from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_actions import CampaignController
 from secretariat.features.dues.ui.column_context import DuesColumnContext
@@ -166,7 +167,7 @@ class SeasonView(QWidget):
         card.seasons.clicked.connect(lambda: _show_below(card.seasons, self.build_seasons_menu()))
         card.more.clicked.connect(lambda: _show_below(card.more, self.build_more_menu()))
         card.new_season.clicked.connect(lambda: self.start_new_season())
-        card.call.clicked.connect(lambda: self.year_actions.call_year(self.season.year))
+        card.call.clicked.connect(lambda: self._call_year())
         card.missing.clicked.connect(lambda: self.year_actions.call_missing())
         card.send_calls.clicked.connect(lambda: go_to(SendDuesCallRoute(self.season.year)))
         card.ask_headcounts.clicked.connect(lambda: go_to(RequestHeadcountsRoute()))
@@ -471,6 +472,12 @@ class SeasonView(QWidget):
             service = self._context.opened.members
             commands = [ChangeState(party_id=member.id, state=State.RESIGNED, since=left_on) for member in members]
             act(self._context, lambda _progress: service.change_state(*commands), owner=self)
+
+    def _call_year(self) -> None:
+        """Open the call of the year shown or, if a list has brought its dues and it is ending, that of the next."""
+        season = self.season
+        is_done = season.totals.asked > 0 and season.on <= season.period.ends_on
+        self.year_actions.call_year(None if is_done and is_ending(season.period.ends_on, season.on) else season.year)
 
     @needs(Permission.MONEY)
     def start_new_season(self) -> None:
