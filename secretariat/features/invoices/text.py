@@ -40,6 +40,7 @@ def format_undeliverable_invoice_warning(debts: Iterable[InvoicedDebt], book: In
 
 def format_plain_invoice_warning(names: Sequence[str]) -> str:
     return _(
-        "Both the SIRET and the e-mail are missing: {names}. The invoice will be a plain PDF, without Factur-X data.",
+        "The record has neither a SIRET nor an e-mail of its own: {names}. The invoice can still be sent, as a plain "
+        "PDF without Factur-X data.",
         names=format_shortened_names(names, _MAX_NAMES),
     )

@@ -220,6 +220,10 @@ class ListedPayments(Protocol):
         """Return the price of each activity that the list's season offers, by name, in display order."""
 
     @property
+    def newcomers_join_on(self) -> date | None:
+        """Return the joining date of the new members whose line has none, if the list's season tells it."""
+
+    @property
     def season_starts_on(self) -> date:
         """Return the first day of the list's season."""
 

@@ -165,6 +165,7 @@ class MemberImporter:
             starts_on=self._dues.season_starts_on,
             headcount_on=self._dues.default_headcount_date,
             later_enrolled_ids=frozenset(self._dues.later_enrolled_ids),
+            newcomers_join_on=self._dues.newcomers_join_on,
         )
 
     def _read_signatures(self, session: Session) -> ListedSignatures | None:

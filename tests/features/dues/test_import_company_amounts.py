@@ -1,21 +1,25 @@
 """Test that the amounts due on a list of companies are requested, paid or not, and with or without a scale."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from pathlib import Path
 
 import pytest
+from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.dues.commands import CallDues
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.rate_matching import UnknownRatesError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
+from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.members import ContactRoleKind
 from tests.helpers import member_imports
 from tests.helpers.dues_sheets import format_dues
@@ -143,3 +147,52 @@ def test_list_of_enrolments_replaces_the_representative_that_an_earlier_list_nam
     party_id = next(row.id for row in app.overview.rows() if row.name == "Alto Bois")
     contacts = app.members.member(party_id).contacts
     assert [row.name for row in contacts if ContactRoleKind.REPRESENTATIVE in row.roles] == [expected]
+
+
+@pytest.mark.parametrize("imported_on", [date(2026, 12, 14), date(2027, 2, 1)])
+def test_newcomer_on_next_years_list_was_no_member_the_year_before(app, tmp_path, imported_on):
+    create_cluster(app)
+    import_list(app, tmp_path, "Montant dû|1000|1000|1000")
+    app.store.clock = FixedClock(datetime(2026, 3, 9, 10, tzinfo=UTC))
+    draft = app.dues.campaign_draft(2026)
+    path = tmp_path / "suivante.csv"
+    path.write_text("Société;Montant dû;Payé;Payé le\nAlto Bois;1000;;\nZéphyr;500;500;03/12/2026", "utf-8")
+    if imported_on.year == 2027:
+        path.with_name("tardif.csv").write_text("Société;Ville\nDelta Son;Pau", "utf-8")
+        member_imports.import_file(app, path.with_name("tardif.csv"))
+        dates = {key: getattr(draft, key) for key in ("starts_on", "ends_on", "called_on", "due_on")}
+        app.dues.call_dues(CallDues(year=2026, scale_id=draft.scale_id, **dates))
+
+    app.store.clock = FixedClock(datetime.combine(imported_on, time(10), UTC))
+    report = member_imports.import_file(app, path, records_dues=True, answers=ImportAnswers(year=2027))
+
+    assert (report.totals.asked, report.totals.received) == (1500, 500)
+    with app.store.read() as unit:
+        dates = unit.session.scalars(select(Membership.joined_on).order_by(Membership.id)).all()
+    assert dates[-1] == date(2027, 1, 1)
+    assert not any(dates[:3])
+
+
+def test_column_before_tax_is_refused_while_the_scale_has_no_tax(app, tmp_path):
+    create_cluster(app)
+    with pytest.raises(UserError, match=r"Cotisation HT.*hors taxes"):
+        import_list(app, tmp_path, "Cotisation HT;Payé|1000;oui|1000;non|1000;oui")
+    assert not app.overview.rows()
+
+    import_list(app, tmp_path, "Montant HT;TVA;Total TTC;Payé|500;100;600;oui|1000;200;1200;non|800;160;960;oui")
+    assert format_dues(app) == "600/600 1200/0 960/960"
+
+
+@pytest.mark.parametrize("is_first_known", [False, True])
+def test_sister_companies_with_one_contact_are_both_imported(app, tmp_path, is_first_known):
+    create_cluster(app)
+    lines = [
+        "Société;Prénom;Nom;Mail",
+        "Loire Bois;Luc;Lemaire;luc@loire.example",
+        "Loire Pose;Luc;Lemaire;luc@loire.example",
+    ]
+    path = tmp_path / "liste.csv"
+    for count in (2, 3) if is_first_known else (3,):
+        path.write_text("\n".join(lines[:count]), "utf-8")
+        member_imports.import_file(app, path, takes_doubtful=False)
+    assert [row.name for row in app.overview.rows()] == ["Loire Bois", "Loire Pose"]

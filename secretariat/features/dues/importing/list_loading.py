@@ -34,6 +34,7 @@ from secretariat.features.dues.importing.prior_settlements import settle_dues
 from secretariat.features.dues.importing.promotion_codes import withdraw_promotion_codes
 from secretariat.features.dues.importing.understanding.list_plan import DuesPlan, OrdersPlan
 from secretariat.features.dues.importing.understanding.list_reader import DuesListReader
+from secretariat.features.dues.importing.understanding.net_columns import check_tax_known
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.seasons import load_former_stop_days
 from secretariat.features.dues.service.rate_saving import retire_default_category
@@ -111,6 +112,7 @@ class DuesLoader:
 
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
         """Enrol, record the payments, and return why some lines could not be recorded, by position."""
+        check_tax_known(self._context.source, self._context.known)
         orders = self._plan.orders
         if orders and orders.enrolments:
             withdraw_codes(unit, orders.enrolments)

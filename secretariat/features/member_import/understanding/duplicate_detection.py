@@ -33,6 +33,7 @@ _PUNCTUATION = {ord("."): None} | {ord(sign): " " for sign in "'-,;:()/&\""}
 _NON_DIGITS = bytes(code for code in range(256) if code not in b"0123456789\n")  # newlines separate the names
 _MAX_MEMBERS_PER_WORD = 60  # a word in more members' names is too common to match on
 _MIN_SIMILARITY = 88
+_MIN_SIMILARITY_SAME_CONTACT = 90  # sister companies often share a word
 _MIN_SIMILARITY_SAME_PHONE = 70
 _PREFIX_LENGTH = 4
 _BLOCKS_PER_STEP = 50  # compared between two updates of the progress
@@ -94,6 +95,8 @@ def _flag_shared_details(
         "phone": _("Same telephone as “{name}”."),
     }
 
+    listed_ids = set(matches.party_ids.values())
+
     # For speed, visit each line once rather than once per key.
     flat_values = [*chain.from_iterable([map(drafts[index].values.get, reasons) for index in unmatched])]
     for offset, (key, reason) in enumerate(reasons.items()):
@@ -114,6 +117,8 @@ def _flag_shared_details(
 
             draft = drafts[index]
             row = members_by_value.get(value)
+            if row is not None and row.id in listed_ids and _is_sister(key, draft, row.kind, normalize(row.name)):
+                continue
             if row is not None and _may_be_duplicate(key, draft, row.kind, normalize(row.name), row._asdict()):
                 candidate = build_member_candidate(row, LIKELY_DUPLICATE_SCORE)
                 name = row.name
@@ -122,6 +127,8 @@ def _flag_shared_details(
                     first_line_by_value[value] = index
                     continue
                 first = drafts[first_line_by_value[value]]
+                if _is_sister(key, draft, first.kind, first.folded_name):
+                    continue
                 if not _may_be_duplicate(key, draft, first.kind, first.folded_name, first.values):
                     continue
                 candidate = build_line_candidate(first, LIKELY_DUPLICATE_SCORE)
@@ -136,6 +143,16 @@ def _find_repeated(values: Iterable[_Value]) -> set[_Value]:
     """Return the values that occur more than once."""
     times = Counter(values)
     return {value for value, count in times.items() if count > 1} if len(times) < times.total() else set()
+
+
+def _is_sister(key: str, draft: MemberImportDraft, kind: PartyKind, name: str) -> bool:
+    """Return whether a line only shares its contact's e-mail with an organisation of another name on the same list."""
+    if key != "email" or PartyKind.PERSON in (draft.kind, kind) or not draft.values.get("contacts"):
+        return False
+
+    from rapidfuzz import fuzz
+
+    return fuzz.token_set_ratio(draft.folded_name, name) < _MIN_SIMILARITY_SAME_CONTACT
 
 
 def _may_be_duplicate(

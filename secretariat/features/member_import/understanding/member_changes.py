@@ -44,6 +44,7 @@ class ListSeason(Struct, frozen=True, kw_only=True):
     starts_on: date
     headcount_on: date
     later_enrolled_ids: frozenset[int] = frozenset()
+    newcomers_join_on: date | None = None
 
 
 class MemberChanges:
@@ -94,6 +95,16 @@ class MemberChanges:
                 if party_id in outdated_ids and measure in values:
                     values[measure.date_key] = values.get(measure.date_key) or season.starts_on
         self._admit_waiting_newcomers()
+        self._date_newcomers()
+
+    def _date_newcomers(self) -> None:
+        """Start with the list's season the undated new members, unless the list is the first, of long-standing ones."""
+        if self._season.newcomers_join_on is None or not self._known.identities:
+            return
+        for index in self.matched.new_indexes:
+            values = self._drafts[index].values
+            if values.get("state", State.ACTIVE) is State.ACTIVE and not values.get("joined_on"):
+                values["joined_on"] = self._season.newcomers_join_on
 
     def _admit_waiting_newcomers(self) -> None:
         """Make members of those who only waited for a place, if the list gives dues or classes and not their state."""

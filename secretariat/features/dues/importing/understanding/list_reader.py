@@ -125,6 +125,15 @@ class DuesListReader:
         return self.context.period.starts_on
 
     @property
+    def newcomers_join_on(self) -> date | None:
+        # Without a date, they would count in every earlier year, whose call would ask them for its dues.
+        context = self.context
+        if context.is_club or context.source.kind is not ListKind.ENROLMENTS:
+            return None
+        follows_known_year = context.today < context.period.starts_on or context.year - 1 in context.known.campaigns
+        return context.period.starts_on if follows_known_year else None
+
+    @property
     def default_headcount_date(self) -> date:
         return self.context.known.default_headcount_date
 

@@ -6,7 +6,8 @@ import re
 from collections.abc import Sequence
 from decimal import Decimal
 
-from secretariat.core.i18n import _
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.dues.importing.understanding.known_dues import KnownDues
 from secretariat.features.dues.importing.understanding.payment_cells import parse_amount_cell
@@ -23,6 +24,33 @@ _WITH_TAX = re.compile(r"\bt ?t ?c\b")
 _TAX = re.compile(r"(?<!hors )\b(?:tva|tgc)\b")
 
 
+def _read_titles(source: ListedDuesSource) -> dict[int, str]:
+    """Return by position the plain titles of the columns of amounts; none if the list adds the tax itself."""
+    titles = {
+        position: " ".join(split_header_words(source.table.headers[position]))
+        for position, role in sorted(source.roles.items())
+        if role in _TAXED_ROLES
+    }
+    return {} if any(map(_TAX.search, titles.values())) else titles
+
+
+def check_tax_known(source: ListedDuesSource, known: KnownDues) -> None:
+    """Raise ``UserError`` if amounts to import are titled « HT », and the season's prices name no tax to add."""
+    if known.taxation or not source.may_set_amounts or source.records_payments is False:
+        return
+    titles = _read_titles(source)
+    if any(source.roles[position] in DUE_ROLES and _WITH_TAX.search(title) for position, title in titles.items()):
+        return
+
+    for position, title in titles.items():
+        if _BEFORE_TAX.search(title):
+            message = N_(
+                "“{column}” is before tax, but your rates have no tax. Choose one in Dues › Rates or, if you charge "
+                "none, remove “HT” from this title in your file."
+            )
+            raise UserError(message, column=source.table.headers[position])
+
+
 class NetColumns:
     """The columns of amounts before tax, at ``positions``. There are none unless the prices were typed before tax."""
 
@@ -37,14 +65,7 @@ class NetColumns:
     def _find_positions(self, net_prices: set[Decimal]) -> list[int]:
         """Return the columns whose titles say « HT », and those that mostly hold the ``net_prices`` of the scale."""
         roles = self._source.roles
-        titles = {
-            position: " ".join(split_header_words(self._source.table.headers[position]))
-            for position in sorted(roles)
-            if roles[position] in _TAXED_ROLES
-        }
-        if any(map(_TAX.search, titles.values())):  # the list adds the tax itself
-            return []
-
+        titles = _read_titles(self._source)
         untold = [position for position, title in titles.items() if not _WITH_TAX.search(title)]
         prices = [position for position in untold if roles[position] in DUE_ROLES]
         net = {position for position in untold if _BEFORE_TAX.search(titles[position])}
