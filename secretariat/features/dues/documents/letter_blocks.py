@@ -54,7 +54,7 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date, *, is_remi
         day = format_short_date(due.due_on if is_reminder else due.called_on)
         amounts = (format_sum([amount]) for amount in (due.called, due.paid, due.balance))
         rows.append((due.label, _format_reference(due), day, *amounts))
-        rows += [("", note, "", "", "", "") for note in _list_credit_notes(due)]
+        rows += [(due.label, note, "", "", "", "") for note in _list_credit_notes(due)]
 
     return LetterTable(
         titles=(
