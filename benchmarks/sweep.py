@@ -7,6 +7,7 @@ import os
 import re
 import sys
 import tempfile
+from collections import Counter
 from collections.abc import Sequence
 from datetime import date
 from pathlib import Path
@@ -114,6 +115,14 @@ def _read_home() -> int:
 def _choose_card_design() -> int:
     app = open_association(FILE_NAME, Settings())
     app.cards.change_style(ChangeCardStyle(design=CardDesign.BAND, back_text="Carte personnelle.", has_code=True))
+    app.close_without_backup()
+    return 0
+
+
+def _print_name_without_namesake() -> int:
+    app = open_association(FILE_NAME, Settings())
+    names = {person.person_id: person.name for person in app.committees.person_choices()}
+    print(next(name for name, count in Counter(names.values()).items() if count == 1))
     app.close_without_backup()
     return 0
 
@@ -257,8 +266,7 @@ def _sweep_cluster(cluster: MeasuredAssociation, _random: Random) -> None:
     held = _find_all(_ASSEMBLY, cluster.run("", "register", "list"))[-1]
     cluster.run("print minutes", "minutes", held, "minutes.pdf")
     cluster.run("reopen minutes", "register", "correct", held)
-    elected = _find_all(r'"name": "(.+?)"', cluster.run("", "offices", held, "list", "--json"))
-    president = min(elected, key=cluster.run("", "privacy", "people").count)  # the command refuses a namesake
+    president = cluster.call("", _print_name_without_namesake).strip()  # the command refuses a namesake
     cluster.run("elect a president", "offices", held, "elect", "--president", president, "--unanimous")
     cluster.run("finish minutes", "register", "finish", held)
     cluster.run("activity report", "report", "--pdf", "report.pdf")

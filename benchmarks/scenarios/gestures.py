@@ -198,8 +198,9 @@ def _register(player: _Player) -> None:
     player.measure("open an event", partial(window.go_to, EventRoute(event_id)), window.current_page().panel.isVisible)
 
     panel = window.current_page().panel.check_in
-    names = Counter(person.name for person in player.app.events.search_people("ma"))
-    player.prepare(partial(_type, panel.field, next(name for name in names if names[name] == 1)))
+    search = player.app.events.search_people
+    without_namesake = (person.name for person in search("ma", limit=1000) if len(search(person.name)) == 1)
+    player.prepare(partial(_type, panel.field, next(without_namesake)))
     player.measure_change("register for it", partial(_press_enter, panel.field), lambda: len(panel.model.rows))
 
 
