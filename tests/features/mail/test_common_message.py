@@ -35,7 +35,8 @@ from tests.helpers.services.voting_sample import set_rule
 pytestmark = pytest.mark.release
 
 ADDRESSES = ["anne@example.org", "barbier@example.org", "sophie@example.org"]
-PRIVATE_WORDS = (*ADDRESSES, "Anne", "Royer", "Barbier", "Chevalier", "Sophie", "Hugo", "Lilas", "N° 0")
+CONVENED_ADDRESSES = sorted([*ADDRESSES, "lea@example.org"])  # at 17, Léa votes herself
+PRIVATE_WORDS = (*CONVENED_ADDRESSES, "Anne", "Royer", "Barbier", "Chevalier", "Sophie", "Hugo", "Lilas", "N° 0")
 NEWS = "{{ greeting }}\n\nPas de cours mercredi."
 
 
@@ -81,8 +82,8 @@ def read_all_but_bcc(message: EmailMessage) -> str:
     return " ".join(" ".join(texts).split())
 
 
-def assert_everybody_is_only_in_bcc(message: EmailMessage) -> None:
-    assert list_bcc(message) == ADDRESSES
+def assert_everybody_is_only_in_bcc(message: EmailMessage, addresses: list[str] = ADDRESSES) -> None:
+    assert list_bcc(message) == addresses
     assert (message["To"], message["Cc"], message["X-Unsent"]) == (None, None, "1")
     visible = read_all_but_bcc(message).casefold()
     assert [word for word in PRIVATE_WORDS if word.casefold() in visible] == []
@@ -131,7 +132,7 @@ def test_a_convocation_has_a_proxy_form_without_name_or_code(app: Application, t
 
     (message,) = read_drafts(app, prepare(app, text), tmp_path)
 
-    assert_everybody_is_only_in_bcc(message)
+    assert_everybody_is_only_in_bcc(message, CONVENED_ADDRESSES)
     visible = read_all_but_bcc(message)
     assert "Madame, Monsieur, Vous êtes convoqué(e)" in visible
     assert "Je soussigné(e) ………" in visible
@@ -177,7 +178,7 @@ def test_minutes_are_one_draft_with_the_members_in_bcc(app: Application, tmp_pat
 
     (message,) = read_drafts(app, prepare(app, app.minute_book.build_minutes_letters(meeting_id)), tmp_path)
 
-    assert_everybody_is_only_in_bcc(message)
+    assert_everybody_is_only_in_bcc(message, CONVENED_ADDRESSES)
     assert "Questions diverses" in read_all_but_bcc(message)
 
 
