@@ -111,7 +111,9 @@ _INDICATORS = {
     "activity": Indicator(
         ReportCard.ACTIVITIES,
         _MEMBERS_LABEL,
-        N_("A member is counted in each of their activities, except those stopped before the end of the period."),
+        N_(
+            "A member is counted in each of their activities, even if stopped. After a change, only the new one counts."
+        ),
     ),
     "age": Indicator(ReportCard.AGES, _MEMBERS_LABEL, _AGE_DEFINITION),
     "age_band": Indicator(ReportCard.AGE_BANDS, _MEMBERS_LABEL, _AGE_DEFINITION),

@@ -21,6 +21,7 @@ from secretariat.features.annual_report.queries.figure_builders import (
 )
 from secretariat.features.annual_report.queries.report_context import UNKNOWN, ReportContext
 from secretariat.features.annual_report.rules import AGE_BRACKETS, find_bracket_bound
+from secretariat.features.dues.queries.classes import load_dropouts
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.queries.dues_options import load_class_names
@@ -47,8 +48,10 @@ def count_enrolments(context: ReportContext, span: AccountingPeriod) -> Iterator
     yield build_count_figure("enrolled", map(context.build_member_line, members))
     yield from _count_renewals(context, span)
 
+    taken = load_dropouts(context.session, span.first_on, span.last_on)
+    taken.update((id_, activity_id) for id_, member in members.items() for activity_id in member.activity_ids)
     for activity_id, name in load_class_names(context.session).items():
-        if pupil_ids := [id_ for id_, member in members.items() if activity_id in member.activity_ids]:
+        if pupil_ids := [id_ for id_ in members if (id_, activity_id) in taken]:
             yield build_count_figure(f"activity:{activity_id}", map(context.build_member_line, pupil_ids), name=name)
 
     profiles = _load_profiles(context, span)

@@ -72,3 +72,19 @@ def load_last_pupil_ids(session: Session, year: int, activity_id: int, stopped_o
         .where(ActivityChange.is_stop, ActivityChange.changed_on >= stopped_on)
     )
     return set(session.scalars(query))
+
+
+def load_dropouts(session: Session, first_on: date, last_on: date) -> set[tuple[int, int]]:
+    """Load the (party id, activity id) of the classes that were stopped, with no other in their place.
+
+    ``first_on`` starts the season, and ``last_on`` is the last day that counts.
+    """
+    query = (
+        select(Enrolment.party_id, ActivityChange.activity_id, ActivityChange.changed_on, ActivityChange.is_stop)
+        .join(ActivityChange)
+        .where(Enrolment.year == first_on.year, ActivityChange.changed_on > first_on)
+        .where(ActivityChange.changed_on <= last_on)
+    )
+    rows = session.execute(query).all()
+    starts = {(row.party_id, row.changed_on) for row in rows if not row.is_stop}
+    return {(row.party_id, row.activity_id) for row in rows if (row.party_id, row.changed_on) not in starts}
