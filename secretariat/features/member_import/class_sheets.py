@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from itertools import combinations
 
@@ -51,11 +51,13 @@ _MONEY_ROLES = (
     ColumnRole.DISCOUNT,
 )
 
+_CellsByName = Mapping[tuple[str, ...], tuple[str, ...]]
 
-def find_class_sheets(
-    table: ParsedTable, keys: Sequence[str], read_sheet: Callable[[str], ParsedTable | None]
-) -> list[ParsedTable]:
-    """Return ``table`` and the sheets with its columns and season, in workbook order; empty if there is no other."""
+
+def find_class_sheets(source: MemberImportSource, read_sheet: Callable[[str], ParsedTable | None]) -> list[ParsedTable]:
+    """Return the source's sheet and those with its columns and season, in workbook order; empty if it is alone."""
+    table = source.table
+    keys = source.mapping.keys
     if not 1 < len(table.sheets) <= _MAX_SHEETS:
         return []
     lists_organisations_or_orders = "name" in keys or "ordered_on" in keys
@@ -66,10 +68,29 @@ def find_class_sheets(
     layout = _describe_layout(table)
     sheets = [sheet for sheet in candidates if sheet and _is_class(sheet) and _describe_layout(sheet) == layout]
 
-    # Mostly the same people: a copy, a full list or another season, whose money must not count twice.
-    names = [{_build_name_key(row, keys) for row in sheet.rows} - {()} for sheet in sheets]
-    has_copy = any(len(first & second) * 2 > min(len(first), len(second)) for first, second in combinations(names, 2))
+    people = [{key: row.cells for row in sheet.rows if (key := _build_name_key(row, keys))} for sheet in sheets]
+    headcount = len(set().union(*people))
+    has_copy = any(
+        _repeats(people[first], people[second], headcount)
+        for first, second in combinations(range(len(sheets)), 2)
+        if not (source.is_activity(sheets[first].sheet) and source.is_activity(sheets[second].sheet))
+    )
     return sheets if len(sheets) > 1 and not has_copy else []
+
+
+def _repeats(first: _CellsByName, second: _CellsByName, headcount: int) -> bool:
+    """Return whether a sheet is another's copy, extract, full list or other season, whose money must not count twice.
+
+    Sharing pupils is not enough: those of an instrument also take theory. ``headcount`` is that of the workbook.
+    """
+    shared = first.keys() & second.keys()
+    smaller, larger = sorted((len(first), len(second)))
+    if len(shared) * 2 <= smaller:
+        return False
+
+    has_same_lines = sum(first[name] == second[name] for name in shared) * 2 > len(shared)
+    has_same_people = len(shared) * 4 > larger * 3
+    return has_same_lines or has_same_people or larger * 2 > headcount
 
 
 def _is_class(sheet: ParsedTable) -> bool:
@@ -146,6 +167,7 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
     merged_names = []
     unmerged_names = []
     ambiguous_names = []
+    other_details = {}  # by line
     for person_rows in rows_by_name.values():
         sheet_count = len({row.cells[-1] for row in person_rows})  # the last column names the sheet
         if sheet_count == 1:
@@ -156,12 +178,13 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
             ambiguous_names.append(_get_name(first, mapping.keys))
 
         has_one_row_per_sheet = sheet_count == len(person_rows)
-        cells = _merge_rows(person_rows, source.table.headers, mapping) if has_one_row_per_sheet else None
-        if cells is None:
+        merged = _merge_rows(person_rows, source.table.headers, mapping) if has_one_row_per_sheet else None
+        if merged is None:
             unmerged_names.append(_get_name(first, mapping.keys))
             continue
 
         merged_names.append(_get_name(first, mapping.keys))
+        cells, other_details[first.line] = merged
         rows[first.line] = Row(first.line, cells)
         for row in others:
             del rows[row.line]
@@ -182,7 +205,18 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
                 names=format_list(unmerged_names),
             )
         )
-    return replace(source, table=replace(source.table, rows=list(rows.values())), sheet_warning=" ".join(warnings))
+    source = replace(source, table=replace(source.table, rows=list(rows.values())), sheet_warning=" ".join(warnings))
+    return _add_other_details(source, other_details) if any(other_details.values()) else source
+
+
+def _add_other_details(source: MemberImportSource, details: Mapping[int, str]) -> MemberImportSource:
+    """Return the source with a column for the ``details``, given by line, that the records have no room for."""
+    table = replace(
+        source.table,
+        headers=(*source.table.headers, for_document(_("Other details"))),
+        rows=[Row(row.line, (*row.cells, details.get(row.line, ""))) for row in source.table.rows],
+    )
+    return replace(source, table=table, other_details_column=len(source.table.headers))
 
 
 def _has_several_rates(rows: Sequence[Row], keys: Sequence[str]) -> bool:
@@ -199,8 +233,13 @@ def _differ(rows: Sequence[Row], position: int) -> bool:
     return len(_list_distinct_cells([row.cells[position] for row in rows])) > 1
 
 
-def _merge_rows(rows: Sequence[Row], headers: Sequence[str], mapping: MemberColumnMapping) -> tuple[str, ...] | None:
-    """Return the cells of one line for all ``rows``; None if they may be namesakes or were paid in different ways."""
+def _merge_rows(
+    rows: Sequence[Row], headers: Sequence[str], mapping: MemberColumnMapping
+) -> tuple[tuple[str, ...], str] | None:
+    """Return the cells of one line for all ``rows``, and the contact details that they leave out.
+
+    Returns None if the rows may be namesakes or were paid in different ways.
+    """
     paid = [position for position, role in mapping.roles.items() if role in (ColumnRole.PAYMENT, *PART_PAYMENT_ROLES)]
     have_paid = [any(sum_cell(row.cells[position]) for position in paid) for row in rows]
 
@@ -231,10 +270,7 @@ def _merge_rows(rows: Sequence[Row], headers: Sequence[str], mapping: MemberColu
             return None
         merged.append(cell)
 
-    # The column of the sheets keeps the details that the record has no room for.
-    if other_details := [cell for cells in details.values() for cell in cells[1:]]:
-        merged[-1] += f" ({', '.join(other_details)})"
-    return tuple(merged)
+    return tuple(merged), ", ".join(cell for cells in details.values() for cell in cells[1:])
 
 
 def _is_one_person(rows: Sequence[Row], keys: Sequence[str]) -> bool:

@@ -17,6 +17,7 @@ from secretariat.features.member_import.exported_columns import is_own_export
 from secretariat.features.member_import.hookspecs import SignatureColumns
 from secretariat.features.member_import.list_kinds import ListKind
 from secretariat.features.member_import.order_columns import OrderColumns
+from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import ImportAnswers, MemberImportAction
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.table_reader import ParsedTable
@@ -51,8 +52,13 @@ class MemberImportSource(Struct, frozen=True, kw_only=True):
     """Names of the sheets that can be read as one list, this one included."""
     sheet_column: int | None = None
     """Position of the column that names each line's sheet; None unless they are read as one list."""
+    other_details_column: int | None = None
+    """Position of the column that keeps the contact details on which those sheets differ, if any do."""
     charters: SignatureColumns | None = None
     """None if charters are switched off, or if the user's role may not record signatures."""
+
+    def is_activity(self, name: str) -> bool:
+        return build_rate_key(name) in map(build_rate_key, self.activity_names)
 
     def detect_mapping(self) -> MemberColumnMapping:
         """Detect the field of each column, as suits the association's kind of members."""
@@ -65,8 +71,12 @@ class MemberImportSource(Struct, frozen=True, kw_only=True):
         last = len(mapping.keys) - 1
         if self.has_payment_sheet:
             mapping = mapping.with_column(last, KEPT_AS_EXTRA)
+        names_classes = sum(map(self.is_activity, self.class_sheets)) * 2 >= len(self.class_sheets)
         if self.sheet_column is not None:
-            mapping = mapping.with_column(self.sheet_column, KEPT_AS_EXTRA, role=ColumnRole.INFORMATION)
+            role = ColumnRole.ACTIVITIES if names_classes else ColumnRole.INFORMATION
+            mapping = mapping.with_column(self.sheet_column, KEPT_AS_EXTRA, role=role)
+        if self.other_details_column is not None:
+            mapping = mapping.with_column(self.other_details_column, KEPT_AS_EXTRA, role=ColumnRole.INFORMATION)
 
         if not self.table.has_header:
             return mapping
@@ -80,6 +90,10 @@ class MemberImportSource(Struct, frozen=True, kw_only=True):
             return detector.detect_money(self.custom_fields, self.this_year)
 
         mapping = detector.detect(self.custom_fields, self.this_year)
+        if self.sheet_column is not None and not names_classes:
+            # Sheets may also be days or towns, so the user says whether they are classes.
+            candidates = {**mapping.activity_candidates, self.sheet_column: ColumnRole.ACTIVITIES}
+            mapping = replace(mapping.with_column(self.sheet_column, KEPT_AS_EXTRA), activity_candidates=candidates)
         has_choices = "category" in mapping.keys or ColumnRole.ACTIVITIES in mapping.roles.values()
         if has_choices and mapping.kind is ListKind.CONTACTS and not is_own_export(self.table.headers):
             mapping = replace(mapping, kind=ListKind.ENROLMENTS)

@@ -8,6 +8,7 @@ from xlsxwriter import Workbook
 
 from secretariat.application.facade import Application
 from secretariat.core.errors import UserError
+from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportReport
 from secretariat.features.members.models import Party
@@ -139,3 +140,49 @@ def test_sheets_of_other_seasons_or_of_non_members_are_not_offered_as_classes(
 def test_a_copy_of_the_list_is_not_offered_as_a_class(app: Application, tmp_path: Path) -> None:
     create_school(app)
     assert not app.imports.read_source(write_class_workbook(tmp_path, TUESDAY)).class_sheets
+
+
+def write_school_workbook(folder: Path, sheets: dict[str, str]) -> Path:
+    """Write one sheet per class; each word of its text is a pupil, who owes the sheet's own price."""
+    path = folder / "ecole.xlsx"
+    with Workbook(str(path)) as book:
+        for rank, (title, names) in enumerate(sheets.items()):
+            sheet = book.add_worksheet(title)
+            sheet.write_row(0, 0, ("Nom", "Prénom", "Dû"))
+            for index, name in enumerate(names.split(), start=1):
+                sheet.write_row(index, 0, (name, "Anne", 100 + rank))
+    return path
+
+
+@pytest.mark.parametrize(
+    ("sheets", "are_offered"),
+    [
+        ({"Solfège": "Roy Blin Sol Faure", "Harpe": "Roy Blin", "Éveil": "Gay Hue Joly Lamy"}, True),
+        ({"Piano": "Roy Blin", "Danse": "Roy Blin"}, True),
+        ({"Tous": "Roy Blin Sol Faure", "Harpe": "Roy Blin", "Éveil": "Sol Faure"}, False),
+        ({"Harpe": "Roy Blin", "Harpe bis": "Roy Blin", "Éveil": "Gay Hue Joly Lamy"}, False),
+    ],
+    ids=["theory and instrument", "known classes", "full list", "edited copy"],
+)
+def test_classes_may_share_their_pupils(
+    app: Application, tmp_path: Path, sheets: dict[str, str], are_offered: bool
+) -> None:
+    create_school(app)
+    assert bool(app.imports.read_source(write_school_workbook(tmp_path, sheets)).class_sheets) is are_offered
+
+
+def test_the_preview_asks_whether_the_sheets_are_classes(app: Application, tmp_path: Path) -> None:
+    create_school(app)
+    report = import_joined_sheets(app, write_class_workbook(tmp_path, "Sol;Eve;40;40"))
+    assert [(column.header, column.is_chosen) for column in report.activity_candidates] == [("Feuille", False)]
+
+
+def test_sheets_named_after_classes_enrol_their_pupils(app: Application, tmp_path: Path) -> None:
+    create_school(app)
+    first = "Roy;Anne;60;60;;chq;0611111111;3 rue Haute|Blin;Luc;60;20"
+    second = "Sol;Eve;40;40|Roy;Anne;150;10;;chq;0622222222;3 rue Haute"
+    source = app.imports.read_source(
+        write_class_workbook(tmp_path, second, "Piano", first), sheet="Mardi", joins_sheets=True
+    )
+    assert source.mapping.roles[source.sheet_column] is ColumnRole.ACTIVITIES
+    assert source.table.rows[0].cells[source.sheet_column] == "Mardi, Piano"
