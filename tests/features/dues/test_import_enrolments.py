@@ -24,7 +24,7 @@ from secretariat.features.members.queries.dues_options import load_activity_name
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers import member_imports
 from tests.helpers.club import create_club, give_discount
-from tests.helpers.enrolments import save_discount, set_prorata
+from tests.helpers.enrolments import load_unrenewed_ids, save_discount, set_prorata
 from tests.helpers.tables import assert_undoable
 
 RATES = (
@@ -433,3 +433,50 @@ def test_a_discount_typed_for_one_season_is_not_proposed_for_later_ones_even_aft
     club.go_to(2027, 9)
     club.app.dues.enrol()
     assert club.dues(2027) == [(60, 0), (50, 0), (60, 0)]
+
+
+SIBLINGS_HEADER = "Nom;Prénom;Foyer;Tarif;Activités;Dû;Payé\n"
+
+
+@pytest.mark.parametrize(("elder", "younger"), [(250, 130), (150, 230)], ids=["rate on the elder", "on the younger"])
+def test_a_discount_within_a_household_goes_to_the_child_whose_line_has_it(
+    club: Club, elder: int, younger: int
+) -> None:
+    lines = f"Costa;Carla;C;Famille;Piano;{elder};\nCosta;Denis;C;Famille;Piano;{younger};\n"
+    club.import_list(SIBLINGS_HEADER + lines, activities=ACTIVITIES, takes_family_discount=False)
+
+    assert club.dues() == [(380, 0)]
+    with club.app.store.read() as unit:
+        members = load_enrollees(unit.session, club.app.today, Enrolment.year == 2026).values()
+    assert [member.name for member in members if member.discount] == ["Denis Costa"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "due"),
+    [
+        ("Costa;Denis;C;Famille;Piano;250;250\n", (250, 250)),
+        ("Costa;Denis;C;Famille;Piano;240;\n", (240, 0)),
+        ("Costa;Denis;C;Famille;Piano;250;250\nCosta;Fanny;C;Famille;Chorale;30;30\n", (280, 280)),
+    ],
+    ids=["paid", "with a discount", "with a newcomer"],
+)
+def test_a_list_of_pupils_does_not_enrol_the_sister_who_stopped(club: Club, lines: str, due: tuple[int, int]) -> None:
+    first = "Costa;Carla;C;Famille;Chorale;130;130\nCosta;Denis;C;Famille;Piano;150;150\n"
+    club.import_list(SIBLINGS_HEADER + first, activities=ACTIVITIES)
+    club.go_to(2027, 9)
+    club.import_list(SIBLINGS_HEADER + lines, year=2027)
+
+    with club.app.store.read() as unit:
+        members = load_enrollees(unit.session, club.app.today, Enrolment.year == 2027).values()
+    assert "Carla Costa" not in [member.name for member in members]
+    assert club.dues(2027) == [due]
+
+
+def test_an_order_does_not_enrol_the_sister_who_stopped(club: Club) -> None:
+    first = "Roux;Carla;C;Famille;Chorale;130;130\nRoux;Léa;C;Famille;;;\n"
+    club.import_list(SIBLINGS_HEADER + first, activities=ACTIVITIES)
+    club.go_to(2027, 9)
+    club.import_list(ORDER_LIST.replace("20/06", "20/09").replace("Enfant;40", "Famille;100"))
+
+    assert club.dues(2027) == [(100, 100)]
+    assert len(load_unrenewed_ids(club.app)) == 1

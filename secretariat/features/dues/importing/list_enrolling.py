@@ -56,7 +56,8 @@ class ListEnroller:
             if refs := enrolments.growing_household_refs:
                 # Enrolled alone, the newcomer would hold the due, and her discount would apply to its rate.
                 on = date.min if self._context.is_club else None
-                enrol(unit, self._load_terms(unit, year, on, listed_on), refs)
+                party_ids = {resolve_ref(ref, new_ids) for due in enrolments.season.list_dues(refs) for ref in due.refs}
+                enrol(unit, self._load_terms(unit, year, on, listed_on), party_ids, with_household=False)
 
         unenrolled_ids = [new_ids[ref] for ref in self._findings.unenrolled_refs]
         keeps_later = bool(self._context.known.later_choices)
@@ -163,7 +164,7 @@ class ListEnroller:
         mark_followed(unit)
 
     def _list_party_ids(self, year: int, refs: set[int], new_ids: Mapping[int, int]) -> set[int]:
-        """Return whom to enrol for some references: a whole household for a new due, else only those who are listed."""
+        """Return whom to enrol for some references: all who share a new due, else only those who are listed."""
         listed = refs & self._plan.lines.keys()
         sharers = {ref for due in self._plan.get_season(year).list_dues(listed) if not due.states for ref in due.refs}
         return {resolve_ref(ref, new_ids) for ref in sharers | listed}

@@ -1,9 +1,10 @@
 """Turn the amount that an imported list asks into the discount or the surcharge that gives it."""
 
 from bisect import bisect_left
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from functools import partial
 
 from secretariat.core.money import Currency
 from secretariat.features.dues.rules.pricing import Enrollee
@@ -52,6 +53,34 @@ def fit_to_amount(
         if price(undiscounted) > amount:
             undiscounted = _deduct_sum(undiscounted, index, amount, price, currency)
     return undiscounted
+
+
+def fit_to_own_amounts(
+    members: Sequence[Enrollee], amounts: Mapping[int, Decimal], price: PriceFunction, currency: Currency
+) -> list[Enrollee]:
+    """Return the members of a household's due, holder first, each with the discount that her own amount shows.
+
+    ``amounts`` is by party id. The rate is taken to be in the amount that most exceeds its member's activities. The
+    members stay as they are unless every amount is then a price of activities, reduced or not.
+    """
+    if len(members) < 2 or not all(amounts.get(member.party_id) for member in members):
+        return list(members)
+
+    fitted = remove_discounts(members)
+
+    def price_with(index: int, replacements: Sequence[Enrollee]) -> Decimal:
+        return price([*fitted[:index], *replacements, *fitted[index + 1 :]])
+
+    costs = [price(fitted) - price_with(index, [replace(one, activities={})]) for index, one in enumerate(fitted)]
+    sums_off = [cost - amounts[member.party_id] for cost, member in zip(costs, fitted, strict=True)]
+    sums_off[sums_off.index(min(sums_off))] += price(fitted) - sum(costs, ZERO)
+    if not all(ZERO <= sum_off <= cost for sum_off, cost in zip(sums_off, costs, strict=True)):
+        return list(members)
+
+    for index, sum_off in enumerate(sums_off):
+        target = price(fitted) - sum_off
+        (fitted[index],) = fit_to_amount([fitted[index]], target, partial(price_with, index), currency)
+    return fitted
 
 
 def _deduct_sum(

@@ -173,7 +173,8 @@ class DuesListReader:
         return self._seasons[year]
 
     def _build_season(self, year: int, lines: Mapping[int, ListedMember]) -> ListedSeason:
-        return ListedSeason(self.context.known, year, lines, self._new_prices)
+        lists_enrolments = self.context.source.kind is ListKind.ENROLMENTS and year == self.context.year
+        return ListedSeason(self.context.known, year, lines, self._new_prices, lists_enrolments=lists_enrolments)
 
     def _plan_enrolments(self, season: ListedSeason, amounts: Mapping[int, Sequence[Decimal]]) -> ListedEnrolments:
         return ListedEnrolments(season, amounts, self.context.answers)

@@ -154,12 +154,13 @@ class ListedEnrolments:
     def _plan_differing_amount(self, due: ListedDue, lines: Sequence[ListedMember], amount: Decimal) -> None:
         """Give a due the amount of the list, or warn that it keeps its own."""
         # The amount of a household that is only proposed is not that of any one of its members.
-        is_for_proposed_household = any(not line.rate_sharers <= set(due.refs) for line in lines)
+        is_for_proposed_household = not all(self.season.is_shared_by(due, line.rate_sharers) for line in lines)
         if is_for_proposed_household:
             self.kept_refs.update(due.refs)
 
         if not is_for_proposed_household and self._has_new_amount(lines):
-            self.season.impose_amount(due, amount)
+            parts = {ref: sum(self._amounts.get(ref, ()), ZERO) for ref in due.refs}
+            self.season.impose_amount(due, amount, parts)
         else:
             self._warn_of_kept_amount(lines[0], amount, due.total)
 

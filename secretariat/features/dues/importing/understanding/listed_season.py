@@ -12,7 +12,12 @@ from secretariat.core.structs import Struct
 from secretariat.features.dues.importing.understanding.known_dues import KnownDues
 from secretariat.features.dues.queries.due_states import DueState, compute_new_total
 from secretariat.features.dues.queries.season_prices import SeasonPrices
-from secretariat.features.dues.rules.listed_amounts import PriceFunction, fit_to_amount, remove_discounts
+from secretariat.features.dues.rules.listed_amounts import (
+    PriceFunction,
+    fit_to_amount,
+    fit_to_own_amounts,
+    remove_discounts,
+)
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
@@ -87,9 +92,20 @@ def compute_price(prices: SeasonPrices, state: DueState | None, members: Sequenc
 
 
 class ListedSeason:
-    """Apply the lines of a list to a season's records and enrolments; ``dues`` is the result, by reference."""
+    """Apply the lines of a list to a season's records and enrolments; ``dues`` is the result, by reference.
 
-    def __init__(self, known: KnownDues, year: int, lines: Mapping[int, ListedMember], new_prices: NewPrices) -> None:
+    ``lists_enrolments`` says that the lines are the season's enrolments, and not its payments.
+    """
+
+    def __init__(
+        self,
+        known: KnownDues,
+        year: int,
+        lines: Mapping[int, ListedMember],
+        new_prices: NewPrices,
+        *,
+        lists_enrolments: bool = False,
+    ) -> None:
         season = known.get_season(year)
         self.terms = season.prices.terms
         self.lines = lines
@@ -111,8 +127,8 @@ class ListedSeason:
             self._plan_family_reductions()
 
         for due in self.list_dues(lines):
-            if due.states:
-                # A list adds to an existing due only those whom it names.
+            # One line may stand for a household's new due, but not where each pupil has her own classes.
+            if due.states or (lists_enrolments and any(member.activities for member in due.members)):
                 due.members = [
                     member for member in due.members if member.party_id in lines or member.party_id in self.enrolled
                 ]
@@ -121,6 +137,10 @@ class ListedSeason:
     def list_dues(self, refs: Iterable[int]) -> list[ListedDue]:
         """Return the distinct dues of some members. Those who cannot be enrolled have none."""
         return list(dict.fromkeys(self.dues[ref] for ref in refs if ref in self.dues))
+
+    def is_shared_by(self, due: ListedDue, refs: Iterable[int]) -> bool:
+        """Return whether a due is that of all these members, or would be if they enrolled."""
+        return all(self.dues.get(ref) is due for ref in refs)
 
     def _assume_prices(self, new_prices: NewPrices) -> None:
         """Add to ``prices`` the rates and activities that the import will create, under provisional ids."""
@@ -294,10 +314,15 @@ class ListedSeason:
             return None
         return min(readings, key=lambda amount: abs(amount - total))
 
-    def impose_amount(self, due: ListedDue, amount: Decimal) -> None:
-        """Give a due's members the discount or the surcharge with which it comes to an amount, before any tax."""
+    def impose_amount(self, due: ListedDue, amount: Decimal, parts: Mapping[int, Decimal] | None = None) -> None:
+        """Give a due's members the discount or the surcharge with which it comes to an amount, before any tax.
+
+        ``parts`` gives by reference the amounts of their own lines, which show whose discount it is.
+        """
         price = self._build_price_function(due)
         added_by_hand = sum((state.total + state.settled - state.tax - state.price for state in due.states), ZERO)
         due.listed_price = max(amount - added_by_hand, ZERO)
+        if parts and sum(parts.values(), ZERO) == due.listed_price:
+            due.members = fit_to_own_amounts(due.members, parts, price, self.prices.currency)
         due.members = fit_to_amount(due.members, due.listed_price, price, self.prices.currency)
         self._update_total(due)
