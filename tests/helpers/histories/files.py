@@ -13,6 +13,7 @@ from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.rules.proposals import BankMatchProposal
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, LineStatus, MemberImportAction
+from tests.helpers import member_imports
 from tests.helpers.histories.facts import Fact
 from tests.helpers.histories.treasurer import Treasurer, UnexpectedScreenError, follows_family_discount, get_last_name
 from tests.helpers.services.bank_sample import accept_first_proposals, statement
@@ -58,7 +59,8 @@ class MembersFile(Fact):
         lines = imports.preview(source, answers=answers).lines
         choices = {line.key: MemberImportAction.MERGE for line in lines if line.status is LineStatus.DOUBTFUL}
         with answering(partial(_answer_import, treasurer)):
-            imports.run(ImportMembers(source=source, mapping=source.mapping, choices=choices, answers=answers))
+            command = ImportMembers(source=source, mapping=source.mapping, choices=choices, answers=answers)
+            member_imports.run(treasurer.app, command)
 
         names = {member.name for order in self.orders for member in order.members}
         if newcomers := names.difference(treasurer.member_ids):
