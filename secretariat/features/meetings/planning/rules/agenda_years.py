@@ -10,6 +10,8 @@ from secretariat.features.association.rules.financial_years import FinancialYear
 
 _END_OF_SEASON_MONTHS = 3
 
+_DOUBTFUL_MONTHS = 4
+
 _EARLY_MONTHS = 6
 
 _YEAR = re.compile(r"\b(?P<year>20\d\d)((?P<dash>[-–/])(?P<end>\d\d))?\b(?!\s*(€|euro))")
@@ -20,7 +22,7 @@ def compute_agenda_years(years: FinancialYears, held_on: date) -> dict[str, str]
 
     An assembly reports on the last completed year. In the last three months of a season, such as June for a September
     season, it reports on the season that is ending, and votes both the budget and the dues of the next. So does
-    an assembly held in December of a calendar year. In the rest of the second half-year, it may report on either, so
+    an assembly held in December of a calendar year. In the rest of the last four months, it may report on either, so
     the years of the reports and of the budget are empty.
     """
     running = years.find(held_on)
@@ -29,7 +31,8 @@ def compute_agenda_years(years: FinancialYears, held_on: date) -> dict[str, str]
 
     closing_months = 1 if running.ends_on.month == 12 else _END_OF_SEASON_MONTHS
     # Early in a short year, the accounts of the one before still await their approval.
-    if held_on < add_months(running.starts_on, _EARLY_MONTHS):
+    is_early = held_on < add_months(running.starts_on, _EARLY_MONTHS)
+    if is_early or add_months(held_on, _DOUBTFUL_MONTHS) <= running.ends_on:
         return {"past_year": previous.label, "year": running.label, "next_year": following.label}
     if add_months(held_on, closing_months) > running.ends_on:
         return {"past_year": running.label, "year": following.label, "next_year": following.label}
