@@ -186,13 +186,21 @@ def test_a_class_is_given_and_stopped_without_a_statement_for_each_pupil(app: Ap
 
 @pytest.mark.release
 @pytest.mark.parametrize("case", ["on a past date", "by mistake", "with refunds"])
-def test_a_class_of_families_who_paid_is_stopped_without_a_statement_for_each(app: Application, case: str) -> None:
+@pytest.mark.parametrize("payments", ["imported", "typed"])
+def test_a_class_of_families_who_paid_is_stopped_without_a_statement_for_each(
+    app: Application, case: str, payments: str
+) -> None:
     app.dues.save_activities([PricedActivity(name="Danse", amount=Decimal(90))])
     class_id = app.dues.activities()[0].activity_id
     assert class_id is not None
-    cells = f"Normal;Danse;130;Virement;{app.today - timedelta(days=20):%d/%m/%Y}"
-    import_families(app, "Tarif;Activités;Payé;Mode de paiement;Date de paiement", lambda _rank: cells)
+    if payments == "imported":
+        cells = f"Normal;Danse;130;Virement;{app.today - timedelta(days=20):%d/%m/%Y}"
+        import_families(app, "Tarif;Activités;Payé;Mode de paiement;Date de paiement", lambda _rank: cells)
+    else:
+        import_families(app, "Tarif;Activités", lambda _rank: "Normal;Danse")
     party_ids = app.dues.list_takers(class_id, 2026)
+    for party_id in party_ids if payments == "typed" else ():
+        pay(app, party_id, 130, method=PaymentMethod.CHEQUE, cheque_number=f"0{party_id}")
 
     stop = SaveEnrolment(
         party_ids=party_ids,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
-from itertools import count
+from itertools import chain, count
 from typing import TypeVar
 
 from sqlalchemy import select
@@ -86,23 +86,26 @@ def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[S
 
     Raises ``ValueError`` unless they add up to the transaction's amount.
     """
-    drafts = list(splits)
+    replace_split_groups(unit, {transaction: list(splits)})
+
+
+def replace_split_groups(unit: WriteUnit, drafts_by_transaction: Mapping[T, Collection[SplitDraft]]) -> None:
+    """Do what :func:`replace_splits` does for several transactions."""
+    former = _load_splits(unit, drafts_by_transaction)
+    receivable_ids = {split.receivable_id for split in former}
 
     # The other side of a transfer stays cleared if its account and amount are unchanged.
-    cleared_sides: set[tuple[int | None, Decimal]] = set()
-    if any(draft.account_id for draft in drafts):
-        query = select(Split.account_id, Split.amount).where(Split.transaction_id == transaction.id, Split.is_cleared)
-        cleared_sides = {(row.account_id, row.amount) for row in unit.session.execute(query)}
+    cleared_sides = {(split.transaction_id, split.account_id, split.amount) for split in former if split.is_cleared}
 
-    receivable_ids = _delete_splits(unit, transaction)
+    unit.delete(*former)
     with unit.batch():
-        _touch_receivables(unit, receivable_ids | _add_splits(unit, {transaction: drafts}, cleared_sides))
+        _touch_receivables(unit, receivable_ids | _add_splits(unit, drafts_by_transaction, cleared_sides))
 
 
 def _add_splits(
     unit: WriteUnit,
     drafts_by_transaction: Mapping[T, Collection[SplitDraft]],
-    cleared_sides: Collection[tuple[int | None, Decimal]] = (),
+    cleared_sides: Collection[tuple[int, int | None, Decimal]] = (),
 ) -> set[int | None]:
     """Give splits to transactions that have none, and return the ids of the receivables that they settle."""
     crediting_ids = [
@@ -133,7 +136,7 @@ def _add_splits(
                     account_id=destination.account_id,
                     event_id=destination.event_id,
                     activity_id=destination.activity_id,
-                    is_cleared=(destination.account_id, amount) in cleared_sides,
+                    is_cleared=(transaction.id, destination.account_id, amount) in cleared_sides,
                 )
                 unit.add_later(split)
                 receivable_ids.add(destination.receivable_id)
@@ -148,8 +151,17 @@ def delete_transaction(unit: WriteUnit, transaction: Transaction) -> None:
     """Delete a transaction that has no number, with its splits. A refund takes with it the reduction that it made."""
     if isinstance(transaction, Refund):
         _withdraw_reductions(unit, transaction)
-    _touch_receivables(unit, _delete_splits(unit, transaction))
-    unit.delete(transaction)
+    delete_with_splits(unit, [transaction])
+
+
+def delete_with_splits(unit: WriteUnit, transactions: Collection[Transaction]) -> None:
+    """Do what :func:`delete_transaction` does for several transactions, none of which is a refund."""
+    splits = _load_splits(unit, transactions)
+    receivable_ids = {split.receivable_id for split in splits}
+    unit.delete(*splits)
+    with unit.batch():
+        _touch_receivables(unit, receivable_ids)
+    unit.delete(*transactions)
 
 
 def _withdraw_reductions(unit: WriteUnit, refund: Refund) -> None:
@@ -236,11 +248,9 @@ def reserve_credit(payment: Transaction, since: date, year: int | None = None) -
     payment.reserved_year = year
 
 
-def _delete_splits(unit: WriteUnit, transaction: Transaction) -> set[int | None]:
-    """Delete a transaction's splits, and return the ids of the receivables that they settled."""
-    splits = unit.session.scalars(select(Split).where(Split.transaction_id == transaction.id)).all()
-    unit.delete(*splits)
-    return {split.receivable_id for split in splits}
+def _load_splits(unit: WriteUnit, transactions: Iterable[Transaction]) -> list[Split]:
+    groups = load_record_groups(unit.session, Split.transaction_id, [transaction.id for transaction in transactions])
+    return list(chain(*groups.values()))
 
 
 def _touch_receivables(unit: WriteUnit, receivable_ids: Collection[int | None]) -> None:

@@ -1,10 +1,12 @@
 """Load the debts among which a payment is shared, and the advances that wait beside them."""
 
-from collections.abc import Collection
+from collections import defaultdict
+from collections.abc import Collection, Mapping
 from datetime import date
 from decimal import Decimal
+from typing import Any, TypeVar
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, Row, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.id_chunks import iter_id_filters
@@ -23,30 +25,56 @@ from secretariat.features.ledger.queries.conditions import is_booked, is_held, i
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Party
 
+T = TypeVar("T", bound=Transaction)
+
 
 def load_named_debt_ids(session: Session, payment: Transaction) -> list[int]:
     """Load in order the debts that a payment paid on its day, with those of the cheques handed in with it."""
-    is_joint = Transaction.id == payment.id
-    if payment.party_id is not None:
-        is_same_day = (Transaction.party_id == payment.party_id) & (Transaction.paid_on == payment.paid_on)
-        is_joint |= is_same_day & Transaction.sharing.is_not_distinct_from(payment.sharing)
-
-    query = select_splits(Split.receivable_id).join(Receivable, Receivable.id == Split.receivable_id)
-    query = query.where(is_joint, is_booked() | is_held(), Split.amount > 0, Receivable.kind != ReceivableKind.CREDIT)
-    return list(dict.fromkeys(session.scalars(query.order_by(Transaction.id, Split.id))))
+    return load_named_debt_groups(session, [payment])[payment]
 
 
-def load_shares_entered_first(session: Session, payment: Transaction, due_ids: Collection[int]) -> dict[int, Decimal]:
-    """Load by due id what its holder paid after a payment's day, but before that payment was recorded."""
-    query = select_splits(Split.receivable_id, func.sum(Split.amount)).where(
-        Split.receivable_id.in_(due_ids),
+def load_named_debt_groups(session: Session, payments: Collection[T]) -> dict[T, list[int]]:
+    """Load by payment the :func:`load_named_debt_ids` of several."""
+    query = select_splits(
+        Split.receivable_id, Transaction.id, Transaction.party_id, Transaction.paid_on, Transaction.sharing
+    ).join(Receivable, Receivable.id == Split.receivable_id)
+    query = query.where(is_booked() | is_held(), Split.amount > 0, Receivable.kind != ReceivableKind.CREDIT)
+    query = query.where(Transaction.paid_on.in_({payment.paid_on for payment in payments}))
+
+    debt_ids = defaultdict[object, list[int]](list)
+    for condition in (
+        *iter_id_filters(Transaction.party_id, {payment.party_id for payment in payments} - {None}),
+        *iter_id_filters(Transaction.id, [payment.id for payment in payments if payment.party_id is None]),
+    ):
+        for row in session.execute(query.where(condition).order_by(Transaction.id, Split.id)):
+            debt_ids[_get_joint_key(row)].append(row.receivable_id)
+    return {payment: list(dict.fromkeys(debt_ids[_get_joint_key(payment)])) for payment in payments}
+
+
+def _get_joint_key(payment: Transaction | Row[Any]) -> object:
+    """Return a key that the payments handed in together share."""
+    return payment.id if payment.party_id is None else (payment.party_id, payment.paid_on, payment.sharing)
+
+
+def load_shares_entered_first(
+    session: Session, due_ids: Mapping[Payment, Collection[int]]
+) -> dict[Payment, dict[int, Decimal]]:
+    """Load by payment and due id what the due's holder paid after that payment's day, but before it was recorded."""
+    query = select_splits(Split.receivable_id, Split.amount, Transaction.id, Transaction.paid_on).where(
         Transaction.kind == TransactionKind.PAYMENT,
         Transaction.party_id == select(Receivable.party_id).filter_by(id=Split.receivable_id).scalar_subquery(),
-        Transaction.id < payment.id,
-        Transaction.paid_on > payment.paid_on,
         Transaction.cancelled_on.is_(None),
     )
-    return dict(session.execute(query.group_by(Split.receivable_id)).all())
+    shares = defaultdict[int, list[Row[Any]]](list)
+    for condition in iter_id_filters(Split.receivable_id, set[int]().union(*due_ids.values())):
+        for share in session.execute(query.where(condition)):
+            shares[share.receivable_id].append(share)
+
+    def sum_entered_first(payment: Payment, due_id: int) -> Decimal:
+        earlier = (share for share in shares[due_id] if share.id < payment.id and share.paid_on > payment.paid_on)
+        return sum((share.amount for share in earlier), ZERO)
+
+    return {payment: {id_: sum_entered_first(payment, id_) for id_ in ids} for payment, ids in due_ids.items()}
 
 
 def has_shared_payment(session: Session, due_ids: Collection[int], since: date) -> bool:

@@ -3,58 +3,56 @@
 See docs/design/money.md#sharing-payments.
 """
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from itertools import chain
 from operator import attrgetter
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import func, select
 
 from secretariat.core.i18n import ngettext
 from secretariat.core.locale_formatting import format_first_few_names
+from secretariat.core.structs import Struct
+from secretariat.db.statement_cache import load_record_groups
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.advances import (
-    load_advance_history,
     load_cheques_to_resplit,
     load_payments_to_resplit,
 )
 from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
-from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
+from secretariat.features.dues.queries.other_debts import build_charge
+from secretariat.features.dues.queries.resplit_facts import ResplitFacts, get_member_id, load_next_resplits
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.queries.shared_payments import load_named_debt_ids, load_shares_entered_first
+from secretariat.features.dues.queries.shared_payments import load_named_debt_groups
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.advances import compute_position_before
 from secretariat.features.dues.rules.payment_shares import fill_debts
 from secretariat.features.dues.rules.settlement import Charge, ExpectedDueId, apply_allocations, split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
-from secretariat.features.dues.service.payer_debts import lock_debts
+from secretariat.features.dues.service.payer_debts import lock_debts_of_payers
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
-from secretariat.features.dues.service.payment_resplitting import (
-    load_original_excess,
-    load_original_splits,
-)
 from secretariat.features.dues.service.renewal_dates import detach_changed_enrolments, follow_payment_date
 from secretariat.features.ledger.commands import SplitDraft
-from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (
     Credit,
     InvoiceItem,
     Payment,
     Reallocation,
-    Receivable,
-    ReceivableAdjustment,
     Reversal,
     Split,
     Transaction,
 )
-from secretariat.features.ledger.mutations import delete_transaction, replace_splits
+from secretariat.features.ledger.mutations import delete_with_splits, replace_split_groups
 from secretariat.features.ledger.queries.conditions import is_booked, is_held, select_splits
 from secretariat.features.ledger.reversals import mirror_payment
-from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentSharing
+from secretariat.features.members.models import Party
 
 
 def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, edited: Payment | None = None) -> None:
@@ -67,15 +65,16 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
     changed = _resplit_in_order(unit, payments, edited)
     if changed or edited is not None:
         # At its deposit, an earlier held cheque pays only what these payments have left of a due.
-        payer_ids = {*party_ids, *map(_get_member_id, changed)}
+        payer_ids = {*party_ids, *map(get_member_id, changed)}
         changed |= _resplit_in_order(unit, load_cheques_to_resplit(unit.session, payer_ids, since), edited)
 
-    _follow_first_payments(unit, {_get_member_id(payment) for payment in payments})
-    redo_allocations(unit, {_get_member_id(payment) for payment in changed})
+    _follow_first_payments(unit, {get_member_id(payment) for payment in payments})
+    redo_allocations(unit, {get_member_id(payment) for payment in changed})
 
     others = sorted((payment for payment in changed if payment is not edited), key=attrgetter("id"))
     if others:
-        names = format_first_few_names([f"{payment.number} ({get_payer_name(unit, payment)})" for payment in others])
+        payers = unit.get_all(Party, set(map(get_member_id, others)))
+        names = format_first_few_names([f"{other.number} ({payers[get_member_id(other)].name})" for other in others])
         notice = ngettext(
             "This also changes what payment {names} pays.",
             "This also changes what payments {names} pay.",
@@ -85,26 +84,64 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
         unit.notices.append(notice)
 
 
-def _get_member_id(payment: Payment) -> int:
-    assert payment.party_id is not None  # the payments to split again are selected by their member
-    return payment.party_id
-
-
 def _resplit_in_order(unit: WriteUnit, payments: Sequence[Payment], edited: Payment | None) -> set[Payment]:
-    """Split payments one by one, and return those that changed."""
+    """Split each family's payments one by one, all families together, and return those that changed."""
     changed = set[Payment]()
-    for rank, payment in enumerate(payments):
-        resplit = _Resplit(unit, payment, is_edited=payment is edited)
-        has_changed = resplit.apply()
-        if has_changed:
-            detach_changed_enrolments(unit, payment)
-            end_unpaid_enrolments(unit)
-            changed.add(payment)
+    done = set[Payment]()
+    while pending := [payment for payment in payments if payment not in done]:
+        named_ids = load_named_debt_groups(unit.session, pending)
+        lock_debts_of_payers(unit, set(map(get_member_id, pending)), set[int]().union(*named_ids.values()))
+        next_facts = load_next_resplits(unit.session, named_ids, load_today(unit))
+
+        new_splits = {}
+        for facts in next_facts:
+            if split := _Resplit(unit, facts, is_edited=facts.payment is edited).plan():
+                new_splits[facts.payment] = split
+        _save_splits(unit, new_splits)
+        changed.update(new_splits)
 
         # The earlier payments were split while that place or sale still seemed paid.
-        if resplit.has_reopened_other_debt:
-            changed |= _resplit_in_order(unit, payments[:rank], edited)
+        if any(split.reopens_other_debt for split in new_splits.values()):
+            changed |= _resplit_in_order(unit, [payment for payment in payments if payment in done], edited)
+        done.update(facts.payment for facts in next_facts)
     return changed
+
+
+class _NewSplit(Struct, frozen=True, kw_only=True):
+    """What a payment now pays: the ``kept`` splits, and ``parts`` by the id of a debt or of an expected due."""
+
+    kept: Sequence[SplitDraft]
+    parts: Mapping[int, Decimal]
+    reopens_other_debt: bool
+
+
+def _save_splits(unit: WriteUnit, new_splits: Mapping[Payment, _NewSplit]) -> None:
+    if not new_splits:
+        return
+
+    enrolments = {payment: PayerEnrolment(unit, payment.paid_on, with_leavers=True) for payment in new_splits}
+    drafts = {}
+    for payment, new in new_splits.items():
+        parts = enrolments[payment].create_dues(new.parts)
+        splits = [*new.kept, *(SplitDraft(part, debt_id) for debt_id, part in parts.items())]
+        drafts[payment] = [*splits, SplitDraft(payment.amount - sum((split.amount for split in splits), ZERO))]
+
+    moves = load_record_groups(unit.session, Reallocation.payment_id, [payment.id for payment in drafts])
+    delete_with_splits(unit, [move for move in chain(*moves.values()) if move.is_automatic])
+    replace_split_groups(unit, drafts)
+    with unit.batch():
+        for payment in drafts:
+            unit.touch(payment)
+
+    for payment, new in new_splits.items():
+        enrolments[payment].link_payments([payment.id])
+        # Otherwise the new due would seem never to have been paid, and its enrolment would end at once.
+        if payment.cancelled_on is not None and any(isinstance(id_, ExpectedDueId) for id_ in new.parts):
+            for reversal in unit.session.scalars(select(Reversal).filter_by(payment_id=payment.id)).all():
+                mirror_payment(unit, reversal, payment)
+
+    detach_changed_enrolments(unit, *new_splits)
+    end_unpaid_enrolments(unit)
 
 
 def _follow_first_payments(unit: WriteUnit, party_ids: Collection[int]) -> None:
@@ -141,56 +178,42 @@ class _Resplit:
     Gifts stay, like the shares that a user typed.
     """
 
-    def __init__(self, unit: WriteUnit, payment: Payment, *, is_edited: bool) -> None:
+    def __init__(self, unit: WriteUnit, facts: ResplitFacts, *, is_edited: bool) -> None:
         self._unit = unit
-        self._payment = payment
+        self._facts = facts
+        self._payment = payment = facts.payment
         self._is_edited = is_edited
-        self._party_id = _get_member_id(payment)
+        self._party_id = get_member_id(payment)
         self._season = load_payment_season(unit.session, load_today(unit), payment.season_year, payment.paid_on)
-        lock_debts(unit, self._party_id)
-        self._splits = load_original_splits(unit, payment)
-        self._paid = {split.receivable_id: split.amount for split in self._splits if split.receivable_id}
-        self._named_ids = load_named_debt_ids(unit.session, payment)
-        self.has_reopened_other_debt = False
+        self._paid = {split.receivable_id: split.amount for split in facts.splits if split.receivable_id}
 
         open_on = load_first_unlocked_date(unit.session)
-        history = load_advance_history(unit.session, [self._party_id], open_on, self._season.today)
-        self._history = history
+        self._history = history = facts.history
         self._source = history.payments[payment.id]
         self._position = compute_position_before(self._source, history.dues, history.payments, history.fixed, open_on)
 
-    def apply(self) -> bool:
-        """Save the new split, and return whether it differs."""
-        own_debts = [*self._load_dues(), *self._load_own_other_debts()]
-        shared_debts = self._load_shared_debts({debt.id for debt in own_debts})
+    def plan(self) -> _NewSplit | None:
+        """Return the new split, or None if it is the present one."""
+        own_debts = [*self._load_dues(), *self._list_own_other_debts()]
+        shared_debts = self._list_shared_debts({debt.id for debt in own_debts})
         debts = [*own_debts, *shared_debts]
         former = {debt.id: self._paid[debt.id] for debt in debts if debt.id in self._paid}
-        unchanged_splits = [split for split in self._splits if split.receivable_id not in former]
+        unchanged_splits = [split for split in self._facts.splits if split.receivable_id not in former]
         amount = self._payment.amount - sum((split.amount for split in unchanged_splits), ZERO)
 
         parts = self._share(amount, own_debts, shared_debts) if shared_debts else self._split(amount, own_debts)
         if parts == former:
-            return False
+            return None
 
         other_ids = [debt.id for debt in debts if not debt.is_due]
-        self.has_reopened_other_debt = any(parts.get(id_, ZERO) < former.get(id_, ZERO) for id_ in other_ids)
-
-        enrolment = PayerEnrolment(self._unit, self._payment.paid_on, with_leavers=True)
-        splits = [SplitDraft(part, debt_id) for debt_id, part in enrolment.create_dues(parts).items()]
-        self._save([*unchanged_splits, *splits, SplitDraft(amount - sum(parts.values(), ZERO))])
-        enrolment.link_payments([self._payment.id])
-
-        # Otherwise the new due would seem never to have been paid, and its enrolment would end at once.
-        if self._payment.cancelled_on is not None and any(isinstance(id_, ExpectedDueId) for id_ in parts):
-            for reversal in self._unit.session.scalars(select(Reversal).filter_by(payment_id=self._payment.id)).all():
-                mirror_payment(self._unit, reversal, self._payment)
-        return True
+        reopens_other_debt = any(parts.get(id_, ZERO) < former.get(id_, ZERO) for id_ in other_ids)
+        return _NewSplit(kept=unchanged_splits, parts=parts, reopens_other_debt=reopens_other_debt)
 
     def _share(self, amount: Decimal, own: Sequence[Charge], shared: Sequence[Charge]) -> Mapping[int, Decimal]:
         """Split an amount among the debts that the user named, in their order, then among the member's others."""
         payment = self._payment
         by_id = {debt.id: debt for debt in (shared if payment.is_split_automatic else (*own, *shared))}
-        named = [by_id[debt_id] for debt_id in self._named_ids if debt_id in by_id]
+        named = [by_id[debt_id] for debt_id in self._facts.named_ids if debt_id in by_id]
 
         # As in the form, an amount that is exactly one debt pays it, unless the payer has one of her own.
         if payment.sharing is not None and not any(debt.balance > debt.held for debt in named if debt in own):
@@ -201,7 +224,7 @@ class _Resplit:
         kept_credit = ZERO
         if payment.sharing is None:
             parts = {debt.id: max(min(self._paid.get(debt.id, ZERO), debt.balance), ZERO) for debt in named}
-            kept_credit = load_original_excess(self._unit, payment)
+            kept_credit = payment.amount - sum((split.amount for split in self._facts.splits), ZERO)
 
         if payment.is_split_automatic:
             parts |= self._split(amount - sum(parts.values()), own)
@@ -237,7 +260,7 @@ class _Resplit:
         """Load the member's dues as they stood just before the payment, with the renewal that it could make."""
         payment = self._payment
         year = payment.season_year or self._season.running_year
-        dues = self._unit.session.scalars(select(Due).where(Due.id.in_(self._source.due_ids))).all()
+        dues = [due for due in self._facts.dues.values() if due.id in self._source.due_ids]
 
         charges = []
         for due in dues:
@@ -302,19 +325,19 @@ class _Resplit:
         is_cancelled = Split.receivable_id.in_(removed_ids) & Transaction.cancelled_on.is_not(None)
         return removed_ids <= set(self._unit.session.scalars(select_splits(Split.receivable_id).where(is_cancelled)))
 
-    def _load_shared_debts(self, own_ids: Collection[int]) -> list[Charge]:
-        """Load as they stood before the payment the other debts that it was for: relatives' dues, places, sales."""
+    def _list_shared_debts(self, own_ids: Collection[int]) -> list[Charge]:
+        """List as they stood before the payment the other debts that it was for: relatives' dues, places, sales."""
         payment = self._payment
-        ids = [debt_id for debt_id in self._named_ids if debt_id not in own_ids]
+        ids = [debt_id for debt_id in self._facts.named_ids if debt_id not in own_ids]
         if not ids or payment.sharing is PaymentSharing.TYPED:
             return []
 
-        lock_debts(self._unit, None, ids=ids)
         # Only on dues does the replay of advances let a reversal follow new shares.
-        debts = self._load_other_debts(Receivable.id.in_(ids)) if payment.cancelled_on is None else []
-        query = select(Due).where(Due.id.in_(self._history.dues.keys() & ids), Due.cancelled_on.is_(None))
-        entered_first = load_shares_entered_first(self._unit.session, payment, ids)
-        for due in self._unit.session.scalars(query):
+        debts = self._list_other_debts(lambda debt: debt.id in ids) if payment.cancelled_on is None else []
+        for due in self._facts.dues.values():
+            if due.id not in ids or due.cancelled_on is not None:
+                continue
+
             # A share stays if the due rose to it after the payment's date: no advance would pay it in its place.
             charge = self._build_charge(due)
             highest = self._history.dues[due.id].compute_highest_amount(payment.paid_on)
@@ -322,7 +345,7 @@ class _Resplit:
             amount = max(charge.amount, with_share)
 
             # The user shared this payment around what the relative had paid since.
-            debts.append(replace(charge, amount=min(amount, highest - entered_first.get(due.id, ZERO))))
+            debts.append(replace(charge, amount=min(amount, highest - self._facts.entered_first[due.id])))
         return debts
 
     def _load_renewals(self, year: int, advance: Decimal) -> list[Charge]:
@@ -332,33 +355,16 @@ class _Resplit:
         expected = load_expected_dues(session, replace(self._season, with_leavers=True), [self._party_id])
         return [replace(due.charge, paid=advance) for due in expected]
 
-    def _load_own_other_debts(self) -> list[Charge]:
-        """Load the member's places and sales, if the payment finds its debts by itself."""
+    def _list_own_other_debts(self) -> list[Charge]:
+        """List the member's places and sales, if the payment finds its debts by itself."""
         if not self._payment.is_split_automatic or self._payment.cancelled_on is not None:
             return []
-        return self._load_other_debts(Receivable.party_id == self._party_id)
+        return self._list_other_debts(lambda debt: debt.party_id == self._party_id)
 
-    def _load_other_debts(self, condition: ColumnElement[bool]) -> list[Charge]:
-        """Load some places and sales at the payment's date, less what all other payments pay on them."""
-        payment = self._payment
-
-        # A place that has since been cancelled, given up or repriced keeps what it had.
-        changed_ids = select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.noted_on > payment.paid_on)
-        conditions = (
-            condition,
-            Receivable.called_on <= payment.paid_on,
-            Receivable.id.not_in(changed_ids.correlate(None)),
-        )
+    def _list_other_debts(self, is_wanted: Callable[[DueRow], bool]) -> list[Charge]:
+        """List some places and sales at the payment's date, less what all other payments pay on them."""
         charges = []
-        for debt in load_other_debts(self._unit.session, LATEST, *conditions, settled=list(self._paid)):
+        for debt in filter(is_wanted, self._facts.other_debts):
             paid = debt.paid + debt.held - self._paid.get(debt.id, ZERO)
             charges.append(replace(build_charge(debt), paid=max(paid, ZERO), held=ZERO))
         return charges
-
-    def _save(self, splits: Sequence[SplitDraft]) -> None:
-        automatic = select(Reallocation).filter_by(payment_id=self._payment.id, is_automatic=True)
-        for reallocation in self._unit.session.scalars(automatic).all():
-            delete_transaction(self._unit, reallocation)
-
-        replace_splits(self._unit, self._payment, splits)
-        self._unit.touch(self._payment)

@@ -16,7 +16,7 @@ from secretariat.features.dues.queries.other_debts import (
     is_owed_by,
     load_other_charges,
 )
-from secretariat.features.dues.rows.payment_entry import get_payer_key
+from secretariat.features.dues.rows.payment_entry import PayerKey, get_payer_key
 from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.settlement import (
     Charge,
@@ -28,11 +28,17 @@ from secretariat.features.ledger.models import (
 
 def lock_debts(unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()) -> None:
     """Lock a payer's debts and those with the ``ids``, which another workstation may be paying on a server."""
+    lock_debts_of_payers(unit, [get_payer_key(party_id, payer)], ids)
+
+
+def lock_debts_of_payers(unit: WriteUnit, keys: Collection[PayerKey], ids: Collection[int] = ()) -> None:
+    """Do what :func:`lock_debts` does for several payers."""
     if unit.session.get_bind().dialect.name == "sqlite":
         return  # a file has one writer at a time
 
-    others = is_other_debt() & is_owed_by([get_payer_key(party_id, payer)])
-    own_dues = Receivable.id.in_(select(Due.id).where(is_due_of([party_id])).correlate(None))
+    party_ids = [key for key in keys if isinstance(key, int)]
+    own_dues = Receivable.id.in_(select(Due.id).where(is_due_of(party_ids)).correlate(None))
+    others = is_other_debt() & is_owed_by(keys)
     query = select(Receivable.id).where(own_dues | others | Receivable.id.in_(ids)).order_by(Receivable.id)
     unit.session.execute(query.with_for_update())
 

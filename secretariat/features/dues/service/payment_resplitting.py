@@ -27,7 +27,7 @@ from secretariat.features.dues.service.due_changes import withdraw_due
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import announce_correction_date
-from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
+from secretariat.features.ledger.models import Payment, Receivable, Split, Transaction
 from secretariat.features.ledger.mutations import reassign_to_party, replace_splits, reserve_credit
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import (
@@ -36,6 +36,7 @@ from secretariat.features.ledger.queries.allocations import (
     list_usable_credits,
     load_allocations,
     load_credits,
+    load_original_split_groups,
 )
 from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
@@ -55,9 +56,7 @@ def load_current_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
 
 def load_original_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
     """Load what a payment paid on its day, leaving out its credit."""
-    credit_id = unit.session.scalar(select(Credit.id).where(Credit.payment_id == payment.id))
-    splits = unit.session.scalars(select(Split).filter_by(transaction_id=payment.id).order_by(Split.id))
-    return [SplitDraft.from_split(split) for split in splits if credit_id is None or split.receivable_id != credit_id]
+    return load_original_split_groups(unit.session, [payment.id])[payment.id]
 
 
 def load_original_excess(unit: WriteUnit, payment: Payment) -> Decimal:

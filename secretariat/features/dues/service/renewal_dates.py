@@ -58,14 +58,15 @@ def redate_own_dues(unit: WriteUnit, payment: Transaction, former_on: date) -> N
         redate_enrolments(unit, due, former_on, min(payment.paid_on, due.called_on))
 
 
-def detach_changed_enrolments(unit: WriteUnit, payment: Payment) -> None:
+def detach_changed_enrolments(unit: WriteUnit, *payments: Payment) -> None:
     """Date again the enrolments that were changed since a payment made them, if it no longer pays their due."""
     session = unit.session
+    by_id = {payment.id: payment for payment in payments}
     query = (
-        select(Due)
+        select(Due, Enrolment.payment_id)
         .join(Enrolment, Enrolment.due_id == Due.id)
         .where(
-            Enrolment.payment_id == payment.id,
+            Enrolment.payment_id.in_(by_id),
             ~Enrolment.is_from_payment,
             Enrolment.enrolled_on >= load_first_unlocked_date(session),
             Due.cancelled_on.is_(None),
@@ -73,7 +74,8 @@ def detach_changed_enrolments(unit: WriteUnit, payment: Payment) -> None:
             Due.id.not_in(select(InvoiceItem.receivable_id)),
         )
     )
-    for due in session.scalars(query).unique().all():
+    for due, payment_id in session.execute(query).unique().all():
+        payment = by_id[payment_id]
         # What a lower price has turned into credit was still paid for this due.
         payers = select_received(original_payment_id()).where(Split.receivable_id == due.id)
         payers = payers.where(~Transaction.is_automatic, original_payment_id() >= payment.id)
