@@ -11,6 +11,7 @@ AUTOMATIC = BOTH | {Role.READ_ONLY}
 # Who, besides « Tout », performs the actions whose ``module:function`` starts so. The longest match wins.
 _PERFORMERS = {
     "closing/": TREASURER,
+    "association/pictures_service:": BOTH,
     "association/service:": BOTH,
     "association/service:remove_statute": SECRETARY,
     "association/service:set_feature_enabled": NOBODY_ELSE,
