@@ -144,7 +144,7 @@ def test_the_first_reminder_states_the_balance_without_mentioning_a_formal_notic
     letters = app.dues_letters.prepare_reminders()
 
     for text in read_letter_texts(letters, members["Écume"]):
-        assert "Cotisation 2027 : il reste 400,00 €" in text
+        assert "Cotisation 2027 : 400,00 € en retard de paiement" in text
         assert (
             "Sauf erreur de notre part, nous n’avons pas reçu le paiement complet de la cotisation 2027 "
             "d’Écume. Il reste 400,00 € à payer depuis le 28 février 2027."
@@ -160,7 +160,7 @@ def test_the_second_reminder_quotes_the_first_one(app: Application, members: dic
     letters = app.dues_letters.prepare_reminders()
 
     for text in read_letter_texts(letters, members["Yann"]):
-        assert "Cotisations 2026 et 2027 : il reste 120,00 €" in text
+        assert "Cotisations 2026 et 2027 : 120,00 € en retard de paiement" in text
         assert (
             "Monsieur, cher adhérent, Malgré notre rappel du 2 avril 2027, nous n’avons toujours pas reçu le paiement "
             "de vos cotisations 2026 et 2027. Il reste 120,00 € à payer depuis le 28 février 2026 (60,00 €) "

@@ -330,6 +330,12 @@ def test_instalments_agreed_after_a_rise_include_it_until_they_are_ended(club: C
     assert (club.read_overdue(PAY_BY), club.read_overdue(PAY_BY + DAY)) == (0, 90)
 
 
+def test_the_subject_of_a_reminder_does_not_call_the_overdue_part_what_remains(club: Club) -> None:
+    club.add_class()
+
+    assert " : 60,00 € en retard de paiement" in club.read_reminder(PAY_BY)
+
+
 def test_a_reminder_asks_for_a_rise_only_after_its_date_and_quotes_that_date(club: Club) -> None:
     club.add_class()
 

@@ -215,7 +215,7 @@ def test_reminder_to_a_couple_states_the_amount_of_each_and_one_total(app: Appli
     channels = dict.fromkeys((families.jean_pierre, families.monique), (Channel.EMAIL,))
     queue_mailing(app, app.dues_letters.prepare_reminders(), channels, enclosures=(), sender=SENDER, held_s=0)
     (email,) = send_emails(app)
-    assert " ".join(email.subject.split()) == "Cotisations 2026-2027 : il reste 80,00 €"
+    assert " ".join(email.subject.split()) == "Cotisations 2026-2027 : 80,00 € en retard de paiement"
     assert " ".join(email.text.split()).count("Barbier Adhésion (Normal) 40,00 €") == 2
 
 
