@@ -13,6 +13,7 @@ from secretariat.features.classes.documents import write_timetable
 from secretariat.features.classes.service import ClassService
 from secretariat.features.dues.commands import MergeActivities
 from secretariat.features.dues.queries.class_places import load_awaited_places
+from secretariat.features.dues.queries.enrolment_form import load_enrolment_draft
 from secretariat.features.dues.queries.enrolment_sheets import load_sheet_offer
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, RateAnswer
@@ -37,6 +38,20 @@ def stop_jazz(club: DanceClub) -> None:
 def list_sheet_activities(club: DanceClub, year: int) -> list[str]:
     with club.app.store.read() as unit:
         return [activity.name for activity in load_sheet_offer(unit.session, club.app.today, year).activities]
+
+
+def test_the_enrolment_form_offers_a_stopped_class_only_to_its_former_pupils(club: DanceClub) -> None:
+    zoe = add_person(club.app, "Zoé Zola")
+    stop_jazz(club)
+
+    def is_offered(*party_ids: int) -> bool:
+        with club.app.store.read() as unit:
+            draft = load_enrolment_draft(unit.session, club.app.today, party_ids, 2026)
+        return club.jazz in draft.seasons[2026].activity_prices
+
+    assert not is_offered()
+    assert not is_offered(zoe)
+    assert is_offered(club.bea)  # That is how a stop entered by mistake is cancelled.
 
 
 def test_a_stopped_class_leaves_the_papers_and_offers_no_place(club: DanceClub) -> None:

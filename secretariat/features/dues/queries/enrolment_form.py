@@ -11,6 +11,7 @@ from secretariat.features.association.queries import has_automatic_dues, has_rol
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.call_headcounts import load_call_headcounts
 from secretariat.features.dues.queries.class_places import load_waiting_newcomer_ids
+from secretariat.features.dues.queries.classes import load_stop_days
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.household_dues import load_related_ids
@@ -46,7 +47,7 @@ def load_enrolment_draft(
     if not (party_ids or is_year_chosen) and not can_choose_first_season(session):
         year = running_year
         years = [year]
-    seasons = {offered: load_season_offer(session, today, party_ids, offered) for offered in years}
+    seasons = {offered: _load_form_offer(session, today, party_ids, offered) for offered in years}
 
     # With rolling years, a member's own year may have begun in the previous season.
     previous = seasons.get(previous_year)
@@ -103,6 +104,15 @@ def _list_years(session: Session, today: date, shown_year: int) -> list[int]:
         next_year = running.year + 1
         years.add(next_year)
     return sorted(years)
+
+
+def _load_form_offer(session: Session, today: date, party_ids: Collection[int], year: int) -> SeasonOffer:
+    """Load a season's offer without its stopped classes. A former pupil keeps hers, to cancel a mistaken stop."""
+    offer = load_season_offer(session, today, party_ids, year)
+    own_ids = set(offer.stopped_on).union(*(choice.activity_ids for choice in offer.choices.values()))
+    hidden_ids = load_stop_days(session, today, year).keys() - own_ids
+    prices = {id_: price for id_, price in offer.activity_prices.items() if id_ not in hidden_ids}
+    return replace(offer, activity_prices=prices)
 
 
 def load_season_offer(session: Session, today: date, party_ids: Collection[int], year: int) -> SeasonOffer:
