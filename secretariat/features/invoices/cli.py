@@ -89,7 +89,7 @@ def issue_invoices(context: CommandContext, arguments: Namespace) -> None:
     due_ids = tuple(id_ or find_due_by_reference(app, text).id for text, id_ in references)
 
     debts = service.debts(due_ids)
-    book = service.invoices()
+    book = service.invoices([debt.party_id for debt in debts])
     taxation = arguments.tax or book.propose_taxation(debts)
     if taxation is None:
         raise UserError(N_("Say with --tax which tax applies: your accountant knows."))

@@ -155,7 +155,7 @@ def draft_invoice(
     particulars = {
         "name": party.name,
         "parties": build_party_lines(association, command.taxation, party, address),
-        "traders": build_traders(association, party, address) if command.taxation.is_vat else [],
+        "traders": build_traders(association, party, address, reader.email) if command.taxation.is_vat else [],
         "lines": [[line.text, str(line.amount)] for line in net_lines],
         "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
         "held": str(debt.held),

@@ -37,8 +37,13 @@ def build_party_lines(
     ]
 
 
-def build_traders(association: AssociationDetail, party: Party, address: PostalAddress) -> list[dict[str, Any]]:
-    """Build the Factur-X seller and buyer fields; empty unless the association has a SIRET and uses euros."""
+def build_traders(
+    association: AssociationDetail, party: Party, address: PostalAddress, email: str
+) -> list[dict[str, Any]]:
+    """Build the Factur-X seller and buyer fields; empty unless the association has a SIRET and uses euros.
+
+    ``email`` is where the invoice is sent. It is the electronic address (BT-49) of a buyer without a SIREN.
+    """
     from stdnum.fr.siret import to_tva
 
     if not association.siret or association.currency != "EUR":
@@ -48,7 +53,10 @@ def build_traders(association: AssociationDetail, party: Party, address: PostalA
     home = get_address_country(association.address)
     seller = copy_fields(FacturXParty, association, country=home, vat_number=vat_number, is_person=False)
 
-    buyer = asdict(copy_fields(FacturXParty, party, is_person=party.kind is PartyKind.PERSON))
+    trader = copy_fields(FacturXParty, party, is_person=party.kind is PartyKind.PERSON)
+    buyer = asdict(trader)
+    if email and not trader.siren:
+        buyer["email"] = email
     buyer |= {key: value for key, value in asdict(address).items() if key in buyer and key != "name"}
     return [asdict(seller), buyer | {"country": get_address_country(address)}]
 

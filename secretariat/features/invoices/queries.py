@@ -33,14 +33,20 @@ from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind
 from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.member_emails import DUES_RECIPIENT_ROLES
 from secretariat.features.members.rules.members import PartyKind
 
 
-def load_invoice_book(session: Session) -> InvoiceBook:
-    """Load all invoices and credit notes, with the tax territory and the currency."""
+def load_invoice_book(session: Session, today: date, debtor_ids: Collection[int | None] = ()) -> InvoiceBook:
+    """Load all invoices and credit notes, the tax territory and the currency, for invoicing some parties."""
     unnumbered = select(Party.id).where(Party.siret == "", ~Party.vat_number.startswith("FR"))
     unaddressed = session.scalars(unnumbered.where(Party.kind != PartyKind.PERSON, Party.vat_number == "")).all()
-    without_factur_x = session.scalars(unnumbered.where(Party.email == "")).all()
+    without_factur_x = []
+    if debtor_ids:
+        ids = set(session.scalars(unnumbered.where(Party.email == ""))).intersection(debtor_ids)
+        readers = load_addressees(session, today, DUES_RECIPIENT_ROLES, ids, with_non_members=True) if ids else {}
+        without_factur_x = [party_id for party_id, reader in readers.items() if not reader.email]
     rows = load_invoice_rows(session)
 
     # Reading the dues makes the screens load this book again after each payment, so it is avoided without invoices.

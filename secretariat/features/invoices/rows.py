@@ -17,7 +17,8 @@ class InvoiceBook(Struct, frozen=True, kw_only=True):
     """Hold all invoices and credit notes, in the order of their issue.
 
     No platform can deliver an invoice to the ``unaddressed`` parties, which are organisations with neither SIRET nor
-    VAT number. The parties ``without_factur_x`` have neither SIREN nor e-mail, so their invoices embed no data.
+    VAT number. Among the debtors for whom the book was loaded, those ``without_factur_x`` have no SIREN and no e-mail
+    reaches them, so their invoices embed no data.
     """
 
     rows: tuple[InvoiceRow, ...]

@@ -15,7 +15,7 @@ from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.progress import Progress
 from secretariat.core.untrusted_files import write_untrusted_file
-from secretariat.features.association.base_service import query_method
+from secretariat.features.association.base_service import today_query_method
 from secretariat.features.association.look import load_kept_letterhead
 from secretariat.features.association.queries import (
     load_association_detail,
@@ -66,7 +66,7 @@ from secretariat.features.members.rows import MemberAddressee
 class InvoicesService(LetterServiceBase):
     """Issue invoices and credit notes, and prepare their letters."""
 
-    invoices = query_method(load_invoice_book)
+    invoices = today_query_method(load_invoice_book)
 
     def listed_invoices(self) -> tuple[ListedInvoice, ...]:
         """Return the invoices and credit notes with the present state of their debts, latest first."""

@@ -40,7 +40,7 @@ def format_undeliverable_invoice_warning(debts: Iterable[InvoicedDebt], book: In
 
 def format_plain_invoice_warning(names: Sequence[str]) -> str:
     return _(
-        "The record has neither a SIRET nor an e-mail of its own: {names}. The invoice can still be sent, as a plain "
-        "PDF without Factur-X data.",
+        "The invoice will be a plain PDF for: {names}. For an electronic invoice (Factur-X), first enter a SIRET or "
+        "an e-mail address.",
         names=format_shortened_names(names, _MAX_NAMES),
     )

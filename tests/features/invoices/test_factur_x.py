@@ -124,11 +124,11 @@ def test_a_buyer_with_neither_siren_nor_email_gets_a_plain_pdf_and_the_user_is_t
     with app.store.write("Sample") as unit:
         unit.load(Party, members["Awa"]).email = ""
 
-    book = app.service(InvoicesService).invoices()
+    book = app.service(InvoicesService).invoices([members["Awa"]])
     (pdf,) = build_invoice_pdfs(app, *issue(app, members["Awa"], taxation=Taxation.VAT))
 
     assert read_embedded_xml(pdf) is None
-    assert "sans données Factur-X" in format_undeliverable_invoice_warning(
+    assert "sera un simple PDF" in format_undeliverable_invoice_warning(
         [due_of(app, members["Awa"])], book, Taxation.VAT
     )
 
@@ -159,18 +159,29 @@ def test_a_buyer_is_addressed_by_siren_or_email_and_a_company_without_a_siren_gi
 ) -> None:
     """Test the buyer's electronic address, which the French rule BR-FR-12 is about."""
     dues = [due_of(app, members[name]) for name in ("Écume", "Awa", "Nuage")]
-    assert ": Nuage IA. " in format_undeliverable_invoice_warning(
-        dues, app.service(InvoicesService).invoices(), Taxation.VAT
-    )
+    book = app.service(InvoicesService).invoices([due.party_id for due in dues])
+    assert ": Nuage IA. " in format_undeliverable_invoice_warning(dues, book, Taxation.VAT)
     assert not format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), Taxation.OUTSIDE)
 
     # A VAT number gives the SIREN.
     with app.store.write("Sample") as unit:
         unit.load(Party, members["Nuage"]).vat_number = "FR44732829320"
-    assert not format_undeliverable_invoice_warning(dues, app.service(InvoicesService).invoices(), Taxation.VAT)
+    book = app.service(InvoicesService).invoices([due.party_id for due in dues])
+    assert not format_undeliverable_invoice_warning(dues, book, Taxation.VAT)
 
     pdfs = [build_invoice_pdfs(app, *issue(app, due.party_id, taxation=Taxation.VAT))[0] for due in dues]
     assert [read_xml_values(pdf, "URIID")[1] for pdf in pdfs] == [BUYER_SIRET[:9], "awa@exemple.fr", BUYER_SIRET[:9]]
+
+
+def test_a_company_without_a_siren_is_addressed_at_its_billing_contact(
+    app: Application, members: dict[str, int]
+) -> None:
+    due = due_of(app, members["Horizon"])
+    (pdf,) = build_invoice_pdfs(app, *issue(app, due.party_id, taxation=Taxation.VAT))
+
+    assert read_xml_values(pdf, "URIID")[1] == "kervella@exemple.fr"
+    book = app.service(InvoicesService).invoices([members["Horizon"], members["Nuage"]])
+    assert book.without_factur_x == {members["Nuage"]}
 
 
 def test_the_electronic_invoicing_notice_names_2027_for_vat_and_the_franchise_only(app: Application) -> None:

@@ -19,6 +19,7 @@ from secretariat.features.invoices.ui.actions import print_invoice_copy, send_in
 from secretariat.features.invoices.ui.credit_note_form import build_credit_note_form, build_partial_credit_note_form
 from secretariat.features.invoices.ui.invoice_form import build_invoice_form
 from secretariat.features.ledger.rows.invoices import InvoiceRow
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
@@ -56,7 +57,7 @@ class InvoiceMenu:
         actions: list[DueMenuAction] = []
         if uninvoiced:
             text = ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", len(uninvoiced))
-            actions.append((text, partial(self._issue, uninvoiced, book)))
+            actions.append((text, partial(self._issue, uninvoiced)))
 
         if len(dues) > 1:
             if active:
@@ -83,9 +84,13 @@ class InvoiceMenu:
         return actions
 
     @needs(Permission.MONEY)
-    def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
-        debts = [_build_debt(due, book) for due in dues]
-        self._open(build_invoice_form(debts, book, self._context), self._service.issue_invoices)
+    def _issue(self, dues: Sequence[DueRow]) -> None:
+        def show_form(book: InvoiceBook) -> None:
+            debts = [_build_debt(due, book) for due in dues]
+            self._open(build_invoice_form(debts, book, self._context), self._service.issue_invoices)
+
+        party_ids = [due.party_id for due in dues]
+        act(self._context, lambda _progress: self._service.invoices(party_ids), on_done=show_form, owner=self._view)
 
     @needs(Permission.MONEY)
     def _cancel(self, invoice: InvoiceRow, currency_code: str) -> None:

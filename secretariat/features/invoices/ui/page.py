@@ -122,12 +122,12 @@ class InvoicesPage(ListPage[ListedInvoice]):
             self.select_row(route.invoice_id)
         elif isinstance(route, InvoiceReceivablesRoute):
             service = self.context.opened.service(InvoicesService)
-            act(
-                self.context,
-                lambda _progress: (service.debts_to_invoice(route.receivable_ids), service.invoices()),
-                on_done=lambda loaded: self._offer_invoices(route, *loaded),
-                owner=self,
-            )
+
+            def load(_progress: object) -> tuple[list[InvoicedDebt], InvoiceBook]:
+                debts = service.debts_to_invoice(route.receivable_ids)
+                return debts, service.invoices([debt.party_id for debt in debts])
+
+            act(self.context, load, on_done=lambda loaded: self._offer_invoices(route, *loaded), owner=self)
 
     @needs(Permission.MONEY)
     def _offer_invoices(self, route: InvoiceReceivablesRoute, debts: Sequence[InvoicedDebt], book: InvoiceBook) -> None:
