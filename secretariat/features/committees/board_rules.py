@@ -123,6 +123,7 @@ class SeatOutcome(Struct, frozen=True, kw_only=True):
     is_elected: bool
     is_undecided: bool
     may_share: bool
+    has_departed: bool = False
 
     @property
     def lost_offices(self) -> tuple[MandateFunction, ...]:
@@ -249,6 +250,7 @@ def _decide_line(
         is_elected=is_elected,
         is_undecided=is_open and answer is None and len(choices) > 1 and result.sharing_ids is not None,
         may_share=bool(contested & taken),
+        has_departed=person_id in result.departed_ids,
     )
 
 

@@ -86,11 +86,11 @@ class BoardWriter:
                 self.end(self._unit.get(Mandate, seats[Seat.BUREAU].id))
         self._unit.session.flush()
 
-    def confirm_due_terms(self, person_ids: Collection[int]) -> None:
-        """Record that some people stay in office, although their term is due."""
+    def confirm_due_terms(self, person_ids: Collection[int], departed_ids: Collection[int] = ()) -> None:
+        """Record that some people stay in office, although their term is due or they are among ``departed_ids``."""
         for person_id in self._held.keys() & person_ids:
             for row in self._held[person_id].values():
-                is_due = row.starts_on < self._day and is_term_due(row, self._day)
+                is_due = row.starts_on < self._day and (person_id in departed_ids or is_term_due(row, self._day))
                 mandate = self._unit.session.get(Mandate, row.id) if is_due else None
                 if mandate and not mandate.ended_on:
                     self.update(mandate, confirmed_on=max(self._day, row.confirmed_on or self._day))

@@ -71,7 +71,7 @@ class ElectionWriter(BoardWriter):
         outcomes = decide_board(self.lines, replace(result, departed_ids=departed_ids))
         self.write({row.person_id: row.line for row in outcomes}, result.bureau_entrant_ids)
         decided_ids = [row.person_id for row in outcomes if not row.is_undecided]
-        self.confirm_due_terms(result.staying_ids if result.sharing_ids is None else decided_ids)
+        self.confirm_due_terms(result.staying_ids if result.sharing_ids is None else decided_ids, departed_ids)
         self._mark_reelections(result, known)
 
         for index, row in enumerate(outcomes):

@@ -30,6 +30,7 @@ from secretariat.features.committees.commands import (
     SaveCommittee,
     SaveMandate,
 )
+from secretariat.features.committees.departed_officers import settle_before_certifying
 from secretariat.features.committees.documents import write_officers
 from secretariat.features.committees.hookspecs import COMMITTEE_WARNINGS
 from secretariat.features.committees.mandate_checks import check_mandate_allowed, load_predecessor, resolve_planned_end
@@ -366,8 +367,10 @@ class CommitteesService(BaseService):
     ) -> int:
         """Write the PDF list of officers after a change, for the prefecture; return the number of pages.
 
-        Raises ``PdfWriteError`` if the file cannot be written.
+        It first asks whether those who left the association stay. Raises ``UserError`` if nobody can be asked, and
+        ``PdfWriteError`` if the file cannot be written.
         """
+        settle_before_certifying(self._store, changed_on)
         with self._store.read() as unit:
             association = association_queries.load_association_detail(unit.session)
             logo = association_queries.load_logo(unit.session)

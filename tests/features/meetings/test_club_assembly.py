@@ -9,6 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.questions import answering, answering_choices
 from secretariat.features.association.commands import CompleteSender, NameSigner
@@ -125,11 +126,7 @@ def test_finishing_points_out_convocations_not_marked_as_sent(app: Application, 
     assert issues["mailing"] == "La convocation d’un membre n’est pas notée comme envoyée."
 
 
-@pytest.mark.parametrize("answer", [(1,), (None,), None])
-def test_finishing_asks_when_unconfirmed_convocations_left(
-    app: Application, clock: FixedClock, families: Families, answer: tuple[int | None] | None
-) -> None:
-    posted_on = app.today + timedelta(days=1)
+def hold_assembly_with_unconfirmed_letter(app: Application, clock: FixedClock, families: Families) -> int:
     meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=20), starts=time(20), room="A")
     meeting_id = app.meetings.save_meeting(meeting)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Questions", ballot=Ballot.NONE))
@@ -140,6 +137,28 @@ def test_finishing_asks_when_unconfirmed_convocations_left(
         RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=families.monique)
     )
     name_chair(app, meeting_id, "Françoise Allain", "Sophie Martin")
+    return meeting_id
+
+
+def test_a_script_cannot_finish_minutes_until_it_settles_the_unconfirmed_convocations(
+    app: Application, clock: FixedClock, families: Families
+) -> None:
+    meeting_id = hold_assembly_with_unconfirmed_letter(app, clock, families)
+
+    with pytest.raises(UserError, match="mail post"):
+        app.minute_book.finish(meeting_id)
+    assert not app.minute_book.entries()
+
+    app.minute_book.finish(meeting_id, leaves_unsent=True)
+    assert "par courrier" not in read_rendered_minutes(app, meeting_id)
+
+
+@pytest.mark.parametrize("answer", [(1,), (None,)])
+def test_finishing_asks_when_unconfirmed_convocations_left(
+    app: Application, clock: FixedClock, families: Families, answer: tuple[int | None]
+) -> None:
+    posted_on = app.today + timedelta(days=1)
+    meeting_id = hold_assembly_with_unconfirmed_letter(app, clock, families)
 
     questions = []
     with answering_choices(lambda question: questions.append(question) or answer):

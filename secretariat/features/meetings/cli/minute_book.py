@@ -15,6 +15,7 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.hookspecs.cli import Subparsers
 
 _SHOWN_FINGERPRINT_LENGTH = 16
+_DEPARTED_STAY = {"stay": True, "leave": False}
 
 
 class ApprovalDayMissingError(UserError):
@@ -49,6 +50,11 @@ def add_minute_book_commands(commands: Subparsers) -> None:
     for parser in (finish_parser, approve_parser):
         parser.add_argument("--on", default="", metavar=_("DATE"))
     finish_parser.add_argument("--place", default="", help=_("town where the minutes are written"))
+    finish_parser.add_argument("--unsent", action="store_true", help=_("the unconfirmed convocations never left"))
+    for parser in (finish_parser, pack_parser):
+        parser.add_argument(
+            "--departed", choices=list(_DEPARTED_STAY), help=_("whether officers who left the association stay")
+        )
     approve_parser.add_argument("--by", default="", metavar="REF", help=_("meeting that approved the minutes"))
     pack_parser.add_argument("folder", metavar=_("FOLDER"))
 
@@ -99,7 +105,13 @@ def finish_minutes(context: CommandContext, arguments: Namespace) -> None:
     """Finish a meeting's minutes, and print their number and fingerprint."""
     app = context.app
     dated_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
-    document = app.minute_book.finish(app.meetings.find(arguments.reference), dated_on, place=arguments.place)
+    document = app.minute_book.finish(
+        app.meetings.find(arguments.reference),
+        dated_on,
+        place=arguments.place,
+        leaves_unsent=arguments.unsent,
+        departed_stay=_DEPARTED_STAY.get(arguments.departed),
+    )
 
     echo(_("Minutes sealed as no. {number} in the minute book", number=document.number))
     echo(document.citation)
@@ -131,7 +143,8 @@ def approve_minutes(context: CommandContext, arguments: Namespace) -> None:
 def write_filing_pack(context: CommandContext, arguments: Namespace) -> None:
     """Write a meeting's documents for the prefecture and the bank to a folder, listing missing items."""
     minute_book = context.app.minute_book
-    pack = minute_book.build_filing_pack(context.app.meetings.find(arguments.reference))
+    meeting_id = context.app.meetings.find(arguments.reference)
+    pack = minute_book.build_filing_pack(meeting_id, departed_stay=_DEPARTED_STAY.get(arguments.departed))
     folder = minute_book.write_filing_pack(pack, Path(arguments.folder))
     for name, _content in pack.files:
         echo(str(folder / name))

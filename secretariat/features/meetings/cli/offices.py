@@ -114,7 +114,9 @@ def elect_officers(context: CommandContext, arguments: Namespace) -> None:
             raise UserError(N_("{name} is elected, replaced or not in office. Remove this option."), name=name)
 
     undecided_ids = {person_id for person_id, row in outcomes.items() if row.is_undecided}
-    election_id = context.app.voting.record_election(replace(command, staying_ids=command.staying_ids | undecided_ids))
+    # The question stays open for those who left the association, so that no paper certifies them by default.
+    staying_ids = {person_id for person_id in undecided_ids if not outcomes[person_id].has_departed}
+    election_id = context.app.voting.record_election(replace(command, staying_ids=command.staying_ids | staying_ids))
     echo(context.app.minutes.election_statements(meeting_id)[election_id])
     if names := sorted({person.name for person in people if person.person_id in undecided_ids}):
         echo(_("Still in office, unless you use --leaves: {names}.", names=format_list(names)))

@@ -83,7 +83,7 @@ class HeldMeeting(Struct, frozen=True, kw_only=True):
 
     def finish_minutes(self) -> None:
         city = self.app.association.detail().city
-        self.app.minute_book.finish(self.meeting_id, self.held_on + timedelta(days=7), place=city)
+        self.app.minute_book.finish(self.meeting_id, self.held_on + timedelta(days=7), place=city, departed_stay=True)
 
     def approve_minutes(self) -> None:
         self.app.minute_book.approve(self.meeting_id, on=self.held_on + timedelta(days=28))

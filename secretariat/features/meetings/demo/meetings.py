@@ -208,6 +208,7 @@ def _hold_boards(
             previous_id,
             app.meetings.detail(previous_id).held_on + timedelta(days=7),
             place=app.association.detail().city,
+            departed_stay=True,
         )
 
         meeting = _create_meeting(app, _build_board_meeting(board, address, day))

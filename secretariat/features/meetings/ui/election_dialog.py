@@ -314,10 +314,10 @@ class _ElectionForm:
         self.show_fields()
 
     def _reelect_all(self) -> None:
-        """Re-elect the people in office, except those for whom something else was chosen, and scroll to the vote."""
+        """Re-elect the people in office, except those who left or have another result, and scroll to the vote."""
         for line in self._list_member_lines():
             key = _name_result_field(line)
-            if self._form.value(key) is _Result.STAYS:
+            if self._form.value(key) is _Result.STAYS and not self._members[line].has_departed:
                 self._set_value(key, _Result.ELECTED)
                 self._form.validate(key)
                 self._form.changed.emit(key)
@@ -385,6 +385,8 @@ class _ElectionForm:
     def _add_member(self, line: str, member: SittingMember) -> None:
         self._form.add(_name_person_field(line), _("In office"), build_fixed_text(member.name), 3)
         stays = _("Does not stand") if member.is_due else _("Term running")
+        if member.has_departed:
+            stays = pgettext("seat", "Has left")
         results = [(_Result.STAYS, stays), (_Result.ELECTED, _("Re-elected"))]
         if member.is_undated:
             results.append((_Result.NEWCOMER, _("First election")))

@@ -129,3 +129,4 @@ class SittingMember(Struct, frozen=True, kw_only=True):
     is_due: bool  # has a term of her own in this committee, which has run out or soon will
     is_open_ended: bool  # has an elective mandate without an end date
     has_own_seat: bool  # false if she sits only through an office entered on another committee
+    has_departed: bool  # has left the association, or the organisation that she represents

@@ -21,7 +21,9 @@ from secretariat.features.meetings.ui.elected_board_dialog import ElectedBoardDi
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import College, Membership
+from secretariat.features.members.rules.members import State
 from secretariat.shell.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
@@ -306,3 +308,28 @@ def test_reelecting_a_large_board_brings_the_vote_into_view(
 
     assert unanimous.visibleRegion().boundingRect() == unanimous.rect()
     dialog.reject()
+
+
+def test_reelecting_everybody_leaves_out_a_director_who_left_and_asks_about_him(window: MainWindow, home: Path) -> None:
+    club, page = open_club(window, home)
+    club.name_first_officers()
+    club.app.members.change_state(ChangeState(party_id=club.bruno, state=State.RESIGNED, since=club.day - timedelta(1)))
+
+    open_election_dialog(page, club.meeting_id)
+    settle(window)
+    (dialog,) = (child for child in window.findChildren(FactDialog) if child.isVisible())
+    for text in ("Conseil d’administration", "Tous réélus aux mêmes fonctions"):
+        next(part for part in dialog.findChildren(QAbstractButton) if part.text() == text).click()
+    settle(window)
+    dialog.submit()
+    settle(window)
+
+    (table,) = window.findChildren(ElectedBoardDialog)
+    assert table.form.value(f"seat_of_{club.bruno}") is None
+    assert table.form.value(f"seat_of_{club.alice}") is not None
+
+    table.form.get_seat_field(f"of_{club.bruno}").set_value(Seat.NONE)
+    table.submit()
+    settle(window)
+    assert club.officers() == {"Alice": "Présidente"}
+    assert "Bruno Caron comme" not in club.statement()

@@ -3,6 +3,7 @@
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
@@ -16,11 +17,11 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.routes import Route, StatutesRoute
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.meetings.routes import SendMinutesRoute
-from secretariat.features.meetings.rules.states import MinutesState
+from secretariat.features.meetings.rules.states import MinutesKind, MinutesState
 from secretariat.features.meetings.ui import prefecture_pack_dialog
 from secretariat.features.meetings.ui.extract_dialog import ExtractDialog
 from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
-from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
+from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, _format_status
 from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.page import MeetingsPage
@@ -255,3 +256,23 @@ def test_a_correction_is_discarded_or_becomes_the_next_version(
     assert panel.buttons["document 1"].text() == "Version 2 du 17 juin 2027"
     assert editor_text(view).count("Fait ") == 1
     assert app.minute_book.verify() is None
+
+
+@pytest.mark.parametrize(
+    ("kind", "other"), [(MinutesKind.MINUTES, "compte rendu"), (MinutesKind.SHORT, "procès-verbal")]
+)
+def test_the_hints_do_not_name_the_other_kind_of_minutes(
+    page: MeetingsPage, context: UiContext, app: Application, meeting: int, kind: MinutesKind, other: str
+) -> None:
+    name_signatories(app, meeting)
+    app.minute_book.finish(meeting)
+    app.minute_book.correct(meeting)
+    detail = replace(app.meetings.detail(meeting), minutes_kind=kind)
+    minutes = app.minutes.page(meeting)
+
+    finish_dialog = FinishDialog(context, page, detail, minutes, "Riom", ())
+    hints = (visible_text(finish_dialog), _format_status(minutes, has_failed=False))
+    finish_dialog.reject()
+
+    assert "sera ajouté au registre" in hints[0]
+    assert not any(other in hint for hint in hints)

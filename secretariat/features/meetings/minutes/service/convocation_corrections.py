@@ -98,10 +98,11 @@ class ConvocationCorrectionActions(MeetingsServiceBase):
 def settle_unconfirmed_convocations(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Ask when the letters and drafts that nobody confirmed were sent, because the minutes say how members were told.
 
-    No day is proposed. They stay unsent if the user says so, or where nobody can be asked.
+    No day is proposed. They stay unsent if the user says so. Raises ``UserError`` if nobody can be asked.
     """
-    if meeting.convocation_channel:  # The user has described the convocation herself.
-        return
+    sent = select_current_convocations(meeting.id, Message.id).where(Message.sent_on.is_not(None))
+    if meeting.convocation_channel and unit.session.scalar(sent.limit(1)) is None:
+        return  # The minutes follow the user's own description of the convocation.
 
     zone = ZoneInfo(meeting.time_zone)
     last_day = min(meeting.held_on, today)
@@ -115,7 +116,15 @@ def settle_unconfirmed_convocations(unit: WriteUnit, meeting: Meeting, today: da
         return
 
     keys = sorted(batches, key=lambda key: (key[0], key[1].value))
-    for (prepared_on, channel), delay in zip(keys, _ask_sending_delays(keys, last_day), strict=False):
+    delays = _ask_sending_delays(keys, last_day)
+    if delays is None:
+        refusal = N_(
+            "Some convocations are not marked as sent. Record them with “mail post”, or add --unsent if they never "
+            "left."
+        )
+        raise UserError(refusal)
+
+    for (prepared_on, channel), delay in zip(keys, delays, strict=True):
         if delay is None:
             continue
         for message in batches[prepared_on, channel]:
@@ -126,8 +135,8 @@ def settle_unconfirmed_convocations(unit: WriteUnit, meeting: Meeting, today: da
 
 
 @screen_language()
-def _ask_sending_delays(batches: list[tuple[date, Channel]], last_day: date) -> Choices:
-    """Ask how many days after its preparation each batch of convocations left; empty where nobody can be asked."""
+def _ask_sending_delays(batches: list[tuple[date, Channel]], last_day: date) -> Choices | None:
+    """Ask how many days after its preparation each batch of convocations left; None where nobody can be asked."""
     fields = []
     for prepared_on, channel in batches:
         way = _(CONVOCATION_WAYS[channel.value])
@@ -141,7 +150,7 @@ def _ask_sending_delays(batches: list[tuple[date, Channel]], last_day: date) -> 
         fields=tuple(fields),
         no_choice=_("They were not sent"),
     )
-    return ask_choices(question) or ()
+    return ask_choices(question)
 
 
 def _offer_to_mark_letters_posted(unit: WriteUnit, meeting: Meeting, sent_on: date, channel: Channel) -> None:

@@ -23,6 +23,7 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.signers import load_signers, select_signers
+from secretariat.features.committees.departed_officers import settle_before_certifying
 from secretariat.features.committees.documents import build_officers_list, write_officers
 from secretariat.features.committees.queries.declarations import load_change_to_declare
 from secretariat.features.committees.queries.officer_notices import (
@@ -96,18 +97,23 @@ class FilingPackActions(MinutesPrintingActions, MinutesExtractActions):
             return self._load_tasks(unit, unit.get(Meeting, meeting_id))
 
     @document_language()
-    def build_filing_pack(self, meeting_id: int) -> FilingPack:
+    def build_filing_pack(self, meeting_id: int, *, departed_stay: bool | None = None) -> FilingPack:
         """Build the documents that the prefecture and the bank need after a meeting, with a guide.
 
-        They include the earlier changes of officers that this meeting's declaration covers.
+        They include the earlier changes of officers that this meeting's declaration covers. It first asks whether
+        the officers who left the association stay, unless ``departed_stay`` answers, and refuses without an answer.
         Raises ``MinutesNotFinishedError`` if the minutes are a draft, or if a correction has changed their records.
         """
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            _check_ready_to_declare(unit, meeting)
+            held_on = meeting.held_on
+        settle_before_certifying(self._store, held_on, stay=departed_stay)
+
         with self._store.read() as unit:
             session = unit.session
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
-            _check_ready_to_declare(unit, meeting)
-
             current_association = association_queries.load_association_detail(session)
             former_association = load_association_of_the_day(session, meeting_id)
             draft = replace(load_minutes_draft(session, meeting, today), association=current_association)

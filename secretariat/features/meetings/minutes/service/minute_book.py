@@ -16,6 +16,8 @@ from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.departed_officers import settle_departed_officers
 from secretariat.features.meetings.minutes.book_rows import ApprovalRow, SignedDocumentRow
 from secretariat.features.meetings.minutes.corrections import (
     begin_correction,
@@ -92,11 +94,16 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
         place: str = "",
         closes: time | None = None,
         removes_empty_headings: bool = False,
+        leaves_unsent: bool = False,
+        departed_stay: bool | None = None,
     ) -> SignedDocumentRow:
         """Lock the minutes and add them to the minute book, as a new version if they were corrected.
 
         They are dated ``on`` (default today) at ``place``, and the meeting is recorded as held, until ``closes``
         if that is given.
+
+        It asks when unconfirmed convocations left, unless ``leaves_unsent``. After an assembly, it asks whether the
+        officers who left the association stay, unless ``departed_stay`` answers. Without an answer, it refuses.
 
         Raises ``MinutesIncompleteError`` if mandatory information is missing. Raises ``MinutesStateError`` if the
         minutes are already finished, if their date is too early, or if the meeting is cancelled.
@@ -110,8 +117,10 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
 
             minutes = get_or_create_minutes(unit, meeting)
             minutes.closes = closes or minutes.closes
-            if minutes.kind is not MinutesKind.SHORT:  # Notes do not say how members were convened.
+            if minutes.kind is not MinutesKind.SHORT and not leaves_unsent:  # Notes name no convocation.
                 settle_unconfirmed_convocations(unit, meeting, today)
+            if meeting.kind in ASSEMBLIES:
+                settle_departed_officers(unit, meeting.held_on, stay=departed_stay)
             if removes_empty_headings:
                 store_text(unit, meeting, minutes, remove_empty_headings(load_text(unit.session, meeting)))
             _finish_draft(unit, meeting, on or today, collapse_spaces(place), today)

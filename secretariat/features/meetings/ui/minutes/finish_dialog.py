@@ -71,6 +71,10 @@ class FinishDialog(FactDialog):
             self.form.add_checkbox("removes_empty_headings", "", True, text=text)
             self.form.add_widget(label(", ".join(empty_headings), wrap=True))
         explanation = _("The minutes will be added to the minute book. You can still correct them with a new version.")
+        if detail.minutes_kind is MinutesKind.SHORT:
+            explanation = _(
+                "The notes will be added to the minute book. You can still correct them with a new version."
+            )
         self.form.add_widget(label(explanation, "small", wrap=True))
 
         self.open_with(

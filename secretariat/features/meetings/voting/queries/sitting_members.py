@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import document_language
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee
+from secretariat.features.committees.queries.committee_readers import load_departure_reasons
 from secretariat.features.committees.queries.mandates import load_mandate_rows, select_seats
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
@@ -33,8 +34,11 @@ def load_sitting_members(session: Session, committee: Committee, day: date) -> t
         if row.committee_kind is CommitteeKind.BUREAU and row.function is not MandateFunction.MEMBER
     }
 
+    seats = select_seats(committee, running, eve)
+    departures = load_departure_reasons(session, seats, day) if seats else {}
+
     members = []
-    for mandate in select_seats(committee, running, eve):
+    for mandate in seats:
         office_mandate = officers.get(mandate.person_id, mandate) if committee.kind in GOVERNING_KINDS else mandate
         offices = list_held_offices(office_mandate.function, office_mandate.given_title)
         members.append(
@@ -48,6 +52,7 @@ def load_sitting_members(session: Session, committee: Committee, day: date) -> t
                 is_due=mandate.committee_id == committee.id and is_term_due(mandate, day),
                 is_open_ended=is_open_ended(mandate),
                 has_own_seat=mandate.committee_id == committee.id,
+                has_departed=mandate.id in departures,
             )
         )
     return tuple(members)

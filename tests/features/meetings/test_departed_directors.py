@@ -1,0 +1,76 @@
+"""Test that no paper certifies a director who has left the association, unless somebody says that he stays."""
+
+from datetime import timedelta
+
+import pytest
+
+from secretariat.core.errors import UserError
+from secretariat.core.questions import answering_choices
+from secretariat.features.committees.board_rules import Seat
+from secretariat.features.committees.rules import MandateFunction as Office
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules.members import State
+from tests.helpers.services.board_entry import enter_officers
+from tests.helpers.services.office_elections import Club, finish_minutes
+
+
+@pytest.fixture
+def club(app, clock):
+    club = Club(app)
+    enter_officers(app, ((Office.PRESIDENT, club.alice), (Office.TREASURER, club.bruno)), seat=Seat.BOTH)
+    enter_officers(app, ((Office.MEMBER, club.denise), (Office.MEMBER, club.etienne)), seat=Seat.BOARD)
+    club.left_on = app.today
+    clock.instant += timedelta(days=30)
+    club.day = app.today - timedelta(days=1)
+    club.meeting_id = club.add_meeting(club.day)
+    return club
+
+
+def record_departure(club):
+    club.app.members.change_state(ChangeState(party_id=club.etienne, state=State.RESIGNED, since=club.left_on))
+
+
+@pytest.mark.parametrize("stays", [False, True])
+def test_an_assembly_without_an_election_asks_once_whether_he_stays(club, stays):
+    record_departure(club)
+
+    with answering_choices(lambda question: (0 if stays else None,) * len(question.fields)):
+        finish_minutes(club, club.meeting_id)
+
+    assert ("Étienne" in club.officers(club.day)) is stays
+    assert club.changes_to_declare() == ([] if stays else [club.day])
+    club.app.minute_book.build_filing_pack(club.meeting_id)
+    finish_minutes(club, club.add_meeting(club.app.today))
+
+
+def test_a_script_must_say_whether_he_stays(club):
+    record_departure(club)
+
+    with pytest.raises(UserError, match="Étienne Abeille"):
+        finish_minutes(club, club.meeting_id)
+    club.app.minute_book.finish(club.meeting_id, departed_stay=False)
+
+    assert "Étienne" not in club.officers(club.day)
+
+
+def test_the_papers_for_the_prefecture_ask_about_a_departure_that_was_typed_late(club, tmp_path):
+    finish_minutes(club, club.meeting_id)
+    record_departure(club)
+
+    with pytest.raises(UserError, match="Étienne Abeille"):
+        club.app.minute_book.build_filing_pack(club.meeting_id)
+    with pytest.raises(UserError, match="Étienne Abeille"):
+        club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
+    with answering_choices(lambda _question: (None,)):
+        club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
+
+    assert "Étienne" not in club.officers(club.day)
+
+
+def test_the_answer_given_at_an_election_is_not_asked_again(club):
+    record_departure(club)
+    club.elect((Office.PRESIDENT, club.alice), staying_ids=frozenset({club.etienne}))
+
+    finish_minutes(club, club.meeting_id)
+
+    assert "Étienne" in club.officers(club.day)
