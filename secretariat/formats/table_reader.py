@@ -146,8 +146,9 @@ def _read_ole_workbook(data: bytes, sheet: str | None) -> _RawTable:
     if not is_safe_ole_file(data):
         raise build_damaged_workbook_error()
 
-    rows, sheet_read, sheets, unread = read_workbook(data, sheet)
-    return _RawTable(format="xls", rows=rows, sheet=sheet_read, sheets=sheets, unread_sheets=unread)
+    warnings: list[str] = []
+    rows, sheet_read, sheets, unread = read_workbook(data, sheet, warnings)
+    return _RawTable(format="xls", rows=rows, sheet=sheet_read, sheets=sheets, unread_sheets=unread, warnings=warnings)
 
 
 def _read_xml_workbook(data: bytes, sheet: str | None) -> _RawTable:

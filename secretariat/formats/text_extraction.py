@@ -238,7 +238,8 @@ def _iter_worksheet_texts(data: bytes) -> Iterator[str]:
     if data.startswith(ZIP_SIGNATURES):
         detect_zip_workbook_format(data)  # rejects ZIP bombs
     for name in read_workbook(data).names:
-        yield "\n".join(" ; ".join(filter(None, row.cells)) for row in read_workbook(data, name).rows)
+        rows = read_workbook(data, name, with_hidden_rows=True).rows
+        yield "\n".join(" ; ".join(filter(None, row.cells)) for row in rows)
 
 
 def _iter_pdf_pages(data: bytes) -> Iterator[str]:

@@ -28,7 +28,7 @@ from secretariat.formats.worksheet_annotations_reader import (
     read_worksheet_metadata,
 )
 from secretariat.formats.worksheet_choice import choose_worksheet
-from secretariat.formats.xls_error_reader import read_xls_errors
+from secretariat.formats.xls_annotations_reader import read_xls_metadata
 
 if TYPE_CHECKING:
     from python_calamine import CalamineSheet, CalamineWorkbook
@@ -91,7 +91,9 @@ def detect_zip_workbook_format(data: bytes) -> str:
     raise UnreadableFileError(N_("This archive is not a workbook: unpack it, then import the table that it holds."))
 
 
-def read_workbook(data: bytes, worksheet: str | None = None, warnings: list[str] | None = None) -> WorkbookSheet:
+def read_workbook(
+    data: bytes, worksheet: str | None = None, warnings: list[str] | None = None, *, with_hidden_rows: bool = False
+) -> WorkbookSheet:
     """Read one worksheet. Without ``worksheet``, ``choose_worksheet`` decides.
 
     Messages about skipped content are appended to ``warnings``. Raises ``UnreadableFileError`` if the workbook is
@@ -105,11 +107,12 @@ def read_workbook(data: bytes, worksheet: str | None = None, warnings: list[str]
         if worksheet is not None:
             if worksheet not in names:
                 raise build_unknown_worksheet_error(worksheet, names)
-            return WorkbookSheet(_read_visible_rows(workbook, worksheet, data, warnings), worksheet, names, [])
+            rows = _read_rows(workbook, worksheet, data, warnings, with_hidden_rows=with_hidden_rows)
+            return WorkbookSheet(rows, worksheet, names, [])
 
         visible = [meta.name for meta in workbook.sheets_metadata if meta.visible == SheetVisibleEnum.Visible]
         name = _choose_worksheet(workbook, visible or list(names))
-        rows = _read_visible_rows(workbook, name, data, warnings) if name else []
+        rows = _read_rows(workbook, name, data, warnings, with_hidden_rows=with_hidden_rows) if name else []
         unread_names = [other for other in visible if other != name and _is_filled(workbook, other)]
         return WorkbookSheet(rows, name, names, unread_names)
     except PasswordError:
@@ -137,17 +140,19 @@ def _choose_worksheet(workbook: CalamineWorkbook, names: list[str]) -> str:
     return choose_worksheet(sheets) or next(iter(names), "")
 
 
-def _read_visible_rows(workbook: CalamineWorkbook, name: str, data: bytes, warnings: list[str] | None) -> list[Row]:
-    """Return a worksheet's visible rows, repeating vertically merged cells on each row."""
+def _read_rows(
+    workbook: CalamineWorkbook, name: str, data: bytes, warnings: list[str] | None, *, with_hidden_rows: bool
+) -> list[Row]:
+    """Return a worksheet's rows, repeating vertically merged cells on each row."""
     worksheet = workbook.get_sheet_by_name(name)
     rows = _build_rows(worksheet.iter_rows())
     if data.startswith(ZIP_SIGNATURES):
         marks = read_worksheet_metadata(data, name)
     else:
-        marks = WorksheetMetadata(errors=read_xls_errors(data, workbook.sheet_names.index(name)))
+        marks = read_xls_metadata(data, workbook.sheet_names.index(name))
     rows = _correct_cells(rows, worksheet, marks)
 
-    visible = [row for row in rows if row.line not in marks.hidden]
+    visible = [row for row in rows if with_hidden_rows or row.line not in marks.hidden]
     if warnings is not None:
         warnings += _list_warnings(visible, len(rows) - len(visible), marks)
     return visible

@@ -49,7 +49,7 @@ class WorksheetMetadata(Struct, frozen=True, kw_only=True):
     """Hold ``hidden`` lines (from 1) and ``uncalculated`` formula cells as (line, column from 0).
 
     ``errors`` gives texts such as ``#REF!``, which the reader of values leaves empty, and ``percentages`` the cells
-    shown as such. ``highlights`` maps a line to the colours and strikethrough of its filled cells (XLSX only).
+    shown as such. ``highlights`` maps a line to the colours and strikethrough of its filled cells (not in ODS).
     """
 
     hidden: frozenset[int] = frozenset()

@@ -11,6 +11,7 @@ import pytest
 from secretariat.formats import workbook_reader
 from secretariat.formats.html_table_reader import read_html_table
 from secretariat.formats.table_reader import UnreadableFileError, read_table
+from secretariat.formats.text_extraction import stream_nested_texts
 from secretariat.formats.workbook_values import format_workbook_value
 from tests.helpers.formats.workbook_samples import HTML, SPREADSHEETML, XLS, archive, xlsx
 
@@ -367,3 +368,23 @@ def test_an_ods_that_repeats_a_cell_without_end_is_refused() -> None:
 )
 def test_cell_value_is_formatted_as_a_person_would_type_it(value: object, text: str) -> None:
     assert format_workbook_value(value) == text
+
+
+def test_xls_gives_its_percentages_and_names_its_hidden_and_struck_rows() -> None:
+    # Written with xlwt. Line 4 is hidden, line 5 is struck out, and 60 is shown with a quoted percent sign.
+    table = read_table(Path(__file__).parent / "data" / "formats.xls", sheet="Liste")
+
+    assert [row.cells for row in table.rows] == [("Roy", "12,5%", "60"), ("Blanc", "10%", "40"), ("Petit", "50%", "")]
+    hidden, struck = table.warnings
+    assert hidden.startswith("1 ligne")
+    assert struck.endswith(" 5.")
+
+
+def test_the_text_searched_by_an_erasure_includes_hidden_rows() -> None:
+    def write_list(book: Any) -> None:
+        sheet = book.add_worksheet()
+        sheet.write_column(0, 0, ["Nom", "Roy", "Noir"])
+        sheet.set_row(2, options={"hidden": True})
+
+    for data in (xlsx(write_list), (Path(__file__).parent / "data" / "formats.xls").read_bytes()):
+        assert "Noir" in str(list(stream_nested_texts(data)))
