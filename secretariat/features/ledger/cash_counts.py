@@ -5,12 +5,13 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import select
+from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, for_document
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.ledger.commands import CountCash, SplitDraft
@@ -73,7 +74,70 @@ def follow_cash_counts(unit: WriteUnit) -> None:
     open_on = load_first_unlocked_date(session)
     for gap in sorted(gaps, key=lambda gap: (gap.paid_on, gap.id)):
         if gap.paid_on >= open_on:
-            _follow_count(unit, gap)
+            _follow_count(unit, _place_count(unit, gap))
+
+
+def _place_count(unit: WriteUnit, gap: Transaction) -> Transaction:
+    """Ask whether cash that this action puts on the day of a count came before it, and return the count's gap.
+
+    Ids give the order within that day, so the gap is then stored again. Raises ``UserError`` if that would also put
+    before the count some cash that came after it.
+    """
+    session = unit.session
+    new_ids = set(unit.find_changed_rows(Transaction, "booked_on", "account_id"))
+    for change in unit.row_changes:
+        if change.table == Transaction.__tablename__ and change.operation == "block":
+            new_ids.update(range(change.first_id, change.last_id + 1))
+    if unit.kind != "do" or max(new_ids, default=0) <= gap.id:
+        return gap
+
+    transfer_ids = select(Split.transaction_id).filter_by(account_id=gap.account_id)
+    query = select(Transaction.id).where(
+        Transaction.booked_on == gap.paid_on,
+        Transaction.id > gap.id,
+        or_(Transaction.account_id == gap.account_id, Transaction.id.in_(transfer_ids)),
+    )
+    later_ids = set(session.scalars(query))
+    if later_ids.isdisjoint(new_ids):
+        return gap
+
+    question = ActionQuestion(
+        title=_("Did this happen before or after the cash count?"),
+        text=_(
+            "The cash box was counted on {date}. A transaction made before the count corrects its gap.",
+            date=format_short_date(gap.paid_on),
+        ),
+        proposed=_("After the count"),
+        alternative=_("Before the count"),
+        has_default=False,
+        needs_consent=True,
+    )
+    if not chooses_alternative(question):
+        return gap
+    if later_ids - new_ids:
+        raise UserError(
+            N_(
+                "Other transactions of that day came after the count. Delete the cash box gap, enter this "
+                "transaction, then count again."
+            )
+        )
+
+    splits = [SplitDraft.from_split(row) for row in session.scalars(select(Split).filter_by(transaction_id=gap.id))]
+    moved = Transaction(
+        account_id=gap.account_id,
+        paid_on=gap.paid_on,
+        amount=gap.amount,
+        description=gap.description,
+        method=gap.method,
+        note=gap.note,
+        receipt_name=gap.receipt_name,
+        receipt_digest=gap.receipt_digest,
+        counted_balance=gap.counted_balance,
+    )
+    delete_transaction(unit, gap)
+    add_transaction(unit, moved, splits)
+    session.flush()
+    return moved
 
 
 def _follow_count(unit: WriteUnit, gap: Transaction) -> None:
@@ -83,7 +147,7 @@ def _follow_count(unit: WriteUnit, gap: Transaction) -> None:
         gap.counted_balance = None  # the opening balance now includes it
         return
 
-    # What was entered for the same day after the count is taken to have happened after it.
+    # Within its day, what follows the gap happened after the count.
     later = iter_daily_movements(session, Transaction.booked_on == gap.paid_on, Transaction.id > gap.id)
     balance = load_account_balances(session, gap.paid_on)[account.id]
     balance -= sum((amount for account_id, _day, amount in later if account_id == account.id), ZERO)

@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.errors import ValidationError
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.questions import answering
 from secretariat.features.ledger.commands import CountCash, SaveTransaction, SplitDraft
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
@@ -65,6 +66,31 @@ def test_a_receipt_entered_late_gives_the_same_gap_as_on_time(app: Application, 
 
     assert_undoable(app, lambda: record(app, "-1.70", CategoryKey.POSTAGE, EVE, account_id=cash_id))
     assert list_gaps(app) == []
+
+
+def test_a_receipt_of_the_day_of_a_count_corrects_its_gap_if_it_came_before(app: Application, cash_id: int) -> None:
+    app.ledger.record_cash_gap(count(cash_id, "50"))
+
+    with answering(lambda _question: True):
+        assert_undoable(app, lambda: record(app, "-10", CategoryKey.SUPPLIES, COUNT_DAY, account_id=cash_id))
+    assert list_gaps(app) == [("Autres dépenses", Decimal("-1.70"))]
+
+    with answering(lambda _question: False):
+        record(app, "5", CategoryKey.SALES, COUNT_DAY, account_id=cash_id)
+    with answering(lambda question: pytest.fail(question.title)):
+        record(app, "-1", CategoryKey.POSTAGE, EVE, account_id=cash_id)
+    assert list_gaps(app) == [("Autres dépenses", Decimal("-0.70"))]
+    assert next(row.balance for row in app.ledger.accounts() if row.id == cash_id) == 55
+
+
+def test_a_receipt_from_before_a_count_is_refused_once_cash_of_that_day_follows_it(
+    app: Application, cash_id: int
+) -> None:
+    app.ledger.record_cash_gap(count(cash_id, "50"))
+    record(app, "5", CategoryKey.SALES, COUNT_DAY, account_id=cash_id)
+
+    with answering(lambda _question: True), pytest.raises(UserError, match="comptez de nouveau"):
+        record(app, "-10", CategoryKey.SUPPLIES, COUNT_DAY, account_id=cash_id)
 
 
 def test_a_gap_that_was_typed_over_no_longer_follows_its_count(app: Application, cash_id: int) -> None:
