@@ -357,3 +357,24 @@ def test_the_arrival_of_a_giver_whose_proxy_voted_online_gives_a_warning(
     sample.attend(2)
 
     assert "comptent encore les voix de Brasserie du Gué" in read_notices()
+
+
+@pytest.mark.parametrize("change", ["arrival", "recusal"])
+def test_minutes_cannot_be_finished_while_they_count_an_online_vote_that_lapsed(
+    sample: EvotingSample, change: str
+) -> None:
+    def list_obstacles() -> str:
+        return " ".join(issue.text for issue in sample.app.minutes.page(sample.meeting).issues if issue.is_blocking)
+
+    sample.give_proxy(2, 1)
+    sample.import_votes(HEADERS, "1;Pour")
+    assert "en ligne" not in list_obstacles()
+
+    if change == "arrival":
+        sample.attend(2)
+    else:
+        record_first(sample, recusals={sample.members[2]: ""})
+    assert "comptent encore les voix de Brasserie du Gué" in list_obstacles()
+
+    sample.import_votes(HEADERS, "1;Pour")
+    assert "en ligne" not in list_obstacles()

@@ -13,11 +13,11 @@ from secretariat.features.meetings.models.meetings import Attendance, Meeting, M
 from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.models.voting import Candidate, OnlineBox, OnlineVote, Recusal, Resolution
 from secretariat.features.meetings.queries.attendance_at_vote import load_attendance_at_vote
+from secretariat.features.meetings.queries.lapsed_online_votes import format_lapsed_online_vote
 from secretariat.features.meetings.queries.online_voters import load_online_voters
 from secretariat.features.meetings.rules.online_voter import select_online_proxies
 from secretariat.features.meetings.rules.vote_keys import build_election_key, build_vote_key
 from secretariat.features.meetings.voting.changed_rows import list_inserted_rows
-from secretariat.features.members.models import Party
 
 
 def iter_imported_ballot_notices(unit: WriteUnit) -> Iterator[str]:
@@ -46,10 +46,7 @@ def iter_imported_ballot_notices(unit: WriteUnit) -> Iterator[str]:
         if recusal["party_id"] in load_online_voters(session, build_vote_key(recusal["resolution_id"])):
             stale_ids.add(recusal["party_id"])
     for party_id in sorted(stale_ids):
-        yield _(
-            "The online votes still count those of {name}. Import the file again to correct them.",
-            name=unit.get(Party, party_id).name,
-        )
+        yield format_lapsed_online_vote(session, party_id)
 
 
 def _find_former_texts(unit: WriteUnit) -> dict[Resolution, str]:

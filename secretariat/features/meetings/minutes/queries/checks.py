@@ -17,6 +17,10 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFac
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import Resolution
 from secretariat.features.meetings.queries.attendance_totals import load_totals_requirements
+from secretariat.features.meetings.queries.lapsed_online_votes import (
+    format_lapsed_online_vote,
+    load_lapsed_online_voters,
+)
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.attendance_totals import find_totals_errors, list_totals_warnings
@@ -64,6 +68,11 @@ def _iter_missing(session: Session, meeting: Meeting, facts: MeetingFacts, today
     for vote in facts.votes:
         if vote.subject.is_missing:
             yield require(text=_("Enter the result of “{title}”.", title=vote.subject.title), target=vote.key)
+
+    lapsed = load_lapsed_online_voters(session, meeting)
+    key_by_party_id = {party_id: vote.key for vote in facts.votes for party_id in lapsed.get(vote.key, ())}
+    for party_id, key in sorted(key_by_party_id.items()):
+        yield require(text=format_lapsed_online_vote(session, party_id), target=key)
 
 
 def _iter_contradictions(
