@@ -1,5 +1,6 @@
 """Test a list that is imported again, after it or its payments were corrected."""
 
+from dataclasses import replace
 from datetime import UTC, date, datetime
 from decimal import Decimal
 
@@ -10,6 +11,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.dues.commands import EditPayment
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.commands import ImportMembers
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 from tests.helpers.club import create_club
@@ -30,9 +32,9 @@ def _club(app: Application) -> None:
     app.store.clock = FixedClock(datetime(2026, 10, 25, 10, tzinfo=UTC))
 
 
-def import_list(app: Application, text: str) -> ImportReport:
+def import_list(app: Application, text: str, year: int = 2025) -> ImportReport:
     source = app.imports.read_source(text.encode())
-    return app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=ANSWERS))
+    return app.imports.run(ImportMembers(source=source, mapping=source.mapping, answers=replace(ANSWERS, year=year)))
 
 
 def list_warnings(report: ImportReport) -> list[str]:
@@ -64,6 +66,73 @@ def test_an_uncorrected_list_adds_nothing_to_a_corrected_payment(app: Applicatio
 
     assert [payment.amount for payment in app.dues.payments()] == [24]
     assert [left_out.amount for left_out in report.left_out] == [42]
+
+
+def correct_payment(app: Application, **values: object) -> None:
+    app.dues.edit_payment(EditPayment(id=min(payment.id for payment in app.dues.payments()), **values))
+
+
+def list_amounts(app: Application) -> list[Decimal]:
+    return sorted(payment.amount for payment in app.dues.payments())
+
+
+@pytest.mark.parametrize(
+    ("titles", "first", "second"),
+    [
+        ("Montant payé;Payé le", "20;16/10/2026", "20;16/10/2026"),
+        ("Montant payé", "20", "20"),
+        ("Montant payé", "20", "24"),
+        ("Payé", "oui", "oui"),
+    ],
+    ids=["dated", "undated", "higher total", "yes"],
+)
+def test_an_edited_list_adds_nothing_to_a_payment_that_was_lowered(app, titles, first, second):
+    header = f"Nom;Prénom;Montant dû;{titles}\n"
+    import_list(app, f"{header}Henry;Paul;24;{first}\n", year=2026)
+    correct_payment(app, amount=Decimal(12))
+
+    report = import_list(app, f"{header}Henry;Paul;24;{second}\nRoux;Léa;24\n", year=2026)
+
+    assert list_amounts(app) == [12]
+    assert len(report.left_out) == 1
+    assert any("corrigé" in warning for warning in list_warnings(report))
+
+
+def test_a_payment_that_was_given_to_another_member_is_not_imported_again(app):
+    text = "Nom;Prénom;Montant dû;Montant payé\nHenry;Paul;24;24\nRoux;Léa;24;\n"
+    import_list(app, text, year=2026)
+    correct_payment(app, party_id=max(row.id for row in app.overview.rows()))
+
+    assert len(import_list(app, text, year=2026).left_out) == 1
+    assert list_amounts(app) == [24]
+
+
+@pytest.mark.parametrize(
+    "values", [{"amount": Decimal(4)}, {"paid_on": date(2026, 9, 2)}, {"method": PaymentMethod.CASH}], ids=str
+)
+def test_a_longer_list_of_payments_does_not_repeat_a_corrected_one(app, values):
+    import_list(app, "Nom;Prénom;Montant dû\nHenry;Paul;24\nRoux;Léa;24\n", year=2026)
+    text = "Date de paiement;Nom;Prénom;Montant payé;Mode de paiement\n16/10/2026;Henry;Paul;10;Virement\n"
+    import_list(app, text, year=2026)
+    correct_payment(app, **values)
+
+    import_list(app, text + "20/10/2026;Roux;Léa;24;Virement\n", year=2026)
+
+    assert list_amounts(app) == [values.get("amount", 10), 24]
+
+
+def test_a_gift_that_a_correction_removed_is_not_imported_again(app, tmp_path):
+    path = tmp_path / "liste.csv"
+    path.write_text("Nom;Prénom;Montant payé;Don\nHenry;Paul;24;10\n", "utf-8")
+    options = {"mapping_overrides": {"Don": str(ColumnRole.GIFT)}, "answers": ImportAnswers(year=2026)}
+    app.imports.import_file(path, **options)
+    assert list_amounts(app) == [34]
+    correct_payment(app, amount=Decimal(24))
+
+    report = app.imports.import_file(path, **options)
+
+    assert list_amounts(app) == [24]
+    assert [left_out.amount for left_out in report.left_out] == [10]
 
 
 def test_lowering_a_payment_to_its_corrected_due_uses_no_advance(app: Application) -> None:

@@ -6,17 +6,24 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.db.change_journal import from_journal_value
 from secretariat.db.column_types import Cents
+from secretariat.db.journal_reading import iter_former_values
+from secretariat.db.model_base import Base
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.understanding.listed_ledger import ListedLedger, TypedCredit
-from secretariat.features.dues.importing.understanding.recorded_payments import RecordedGift, RecordedPayment
-from secretariat.features.dues.models import GIFT_OPERATION_MARK, LIST_OPERATION_PREFIX
+from secretariat.features.dues.importing.understanding.recorded_payments import (
+    CorrectedPayment,
+    RecordedGift,
+    RecordedPayment,
+)
+from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, GIFT_OPERATION_MARK, LIST_OPERATION_PREFIX
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.open_charges import CalledDueTotals, load_called_dues
 from secretariat.features.ledger.models import (
@@ -31,6 +38,16 @@ from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, Transacti
 
 _DailyAmounts = dict[tuple[int, date], dict[int, Decimal]]
 """Amounts by (party id, day), then by year."""
+
+
+_IDENTIFYING_COLUMNS = frozenset(("party_id", "amount", "method", "cheque_number", "paid_on", "reference"))
+
+
+class _ImportedPayment(NamedTuple):
+    payment: RecordedPayment
+    party_id: int | None
+    year: int
+    operation: str
 
 
 class _DuePart(NamedTuple):
@@ -86,6 +103,7 @@ def _note_payments(
     origin = (Payment.party_id, Payment.operation, Payment.payer_name, Payment.guardian_id, Payment.reference)
 
     payments = {}
+    imported = {}
     for row in session.execute(select(*columns, *origin).add_columns(Payment.deposit_from).order_by(Payment.id)):
         payment_id = row.id
         party_id = row.party_id
@@ -97,6 +115,8 @@ def _note_payments(
         payments[payment_id] = RecordedPayment(
             payment_id, amount, row.method, row.cheque_number, day, payer, row.reference, row.deposit_from
         )
+        if year is not None:
+            imported[payment_id] = _ImportedPayment(payments[payment_id], party_id, year, row.operation)
         if party_id is None or not amount:
             continue
 
@@ -104,7 +124,34 @@ def _note_payments(
         if year is not None:
             ledger.payment_years[payment_id] = year
             ledger.imported_payments[party_id, year].append(payments[payment_id])
+    _note_corrections(ledger, session, imported, listed_gifts)
     return payments
+
+
+def _note_corrections(
+    ledger: ListedLedger,
+    session: Session,
+    imported: Mapping[int, _ImportedPayment],
+    listed_gifts: Mapping[int, Decimal],
+) -> None:
+    """Fill ``corrections`` with the ``imported`` payments, given by id, whose first values the journal has kept."""
+    table = Base.metadata.tables[Transaction.__tablename__]
+    first_values: dict[int, dict[str, Any]] = defaultdict(dict)
+    for payment_id, former, _at in iter_former_values(session, table, imported):
+        for name in _IDENTIFYING_COLUMNS.intersection(former):
+            first_values[payment_id].setdefault(name, from_journal_value(table.c[name], former[name]))
+
+    for payment_id, values in first_values.items():
+        current, party_id, year, operation = imported[payment_id]
+        party_ids = {party_id, values.pop("party_id", party_id)}
+        if "amount" in values:
+            values["amount"] -= listed_gifts.get(payment_id, ZERO)
+        listed = current._replace(**values)
+        if listed != current or len(party_ids) > 1:
+            is_dated = operation.endswith(DATED_OPERATION_SUFFIX)
+            correction = CorrectedPayment(listed, current, is_dated, GIFT_OPERATION_MARK in operation)
+            for id_ in filter(None, party_ids):
+                ledger.corrections.setdefault((id_, year), []).append(correction)
 
 
 def _note_typed_parts(ledger: ListedLedger, parts: Iterable[_DuePart], payments: Mapping[int, RecordedPayment]) -> None:

@@ -12,7 +12,12 @@ from secretariat.features.dues.importing.understanding.claims import ListedClaim
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.understanding.findings import ListFindings
 from secretariat.features.dues.importing.understanding.list_context import ListImportContext
-from secretariat.features.dues.importing.understanding.recorded_payments import DATE_TOLERANCE, RecordedGift
+from secretariat.features.dues.importing.understanding.payment_comparison import format_correction_warning
+from secretariat.features.dues.importing.understanding.recorded_payments import (
+    DATE_TOLERANCE,
+    RecordedGift,
+    is_other_transaction,
+)
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.amount_cells import is_blank, sum_cell
 from secretariat.features.member_import.club_columns import GIFT_ROLES, ColumnRole
@@ -147,10 +152,19 @@ class ListedGifts:
             self._leave_out(member, part.amount, warning)
             return
 
-        if amount := self._compute_new_amount(member.ref, part):
+        amount = self._compute_new_amount(member.ref, part)
+        if amount and self._may_be_corrected(member.ref, part.entry):
+            self._leave_out(member, amount, format_correction_warning(_("Gift")))
+        elif amount:
             self._findings.gifts.append((ListedClaim(member, part.entry), amount))
             after = format_money(amount, self._context.currency)
             self._findings.differences[member.position].append(Difference(label=_("Gift"), before="", after=after))
+
+    def _may_be_corrected(self, ref: int, entry: ParsedDuesEntry) -> bool:
+        """Return whether a listed gift may have come with an imported payment that was corrected since."""
+        corrections = self._context.ledger.list_corrections([ref], entry.year)
+        is_total = self._context.source.kind is not ListKind.PAYMENTS
+        return any(one.had_gift and (is_total or not is_other_transaction(entry, one.listed)) for one in corrections)
 
     def _compute_new_amount(self, ref: int, part: _GiftPart) -> Decimal:
         """Return what the book lacks of a gift. A recorded one stands for one listed gift at most."""

@@ -12,7 +12,11 @@ import msgspec
 
 from secretariat.core.structs import Struct
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.importing.understanding.recorded_payments import RecordedGift, RecordedPayment
+from secretariat.features.dues.importing.understanding.recorded_payments import (
+    CorrectedPayment,
+    RecordedGift,
+    RecordedPayment,
+)
 from secretariat.features.dues.queries.open_charges import CalledDueTotals
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -36,6 +40,7 @@ class ListedLedger(Struct, kw_only=True):
         payment_years: By payment id, the season that it was imported for, or the earliest that it pays.
         gifts: The gifts by party id, cancelled or not.
         imported_payments: By (party id, year).
+        corrections: Likewise, under the member that the list named and under the present one.
         paid_by_day: The amounts by (party id, day), then by year.
         typed_credits: By party id. The other typed amounts are by due id.
         imported_credits: What is left of the credit of imported payments, by payment id.
@@ -52,6 +57,7 @@ class ListedLedger(Struct, kw_only=True):
     imported_payments: dict[tuple[int, int], list[RecordedPayment]] = msgspec.field(
         default_factory=lambda: defaultdict(list)
     )
+    corrections: dict[tuple[int, int], list[CorrectedPayment]] = msgspec.field(default_factory=dict)
     paid_by_day: Mapping[tuple[int, date], Mapping[int, Decimal]] = msgspec.field(default_factory=dict)
     typed_payments: dict[int, list[RecordedPayment]] = msgspec.field(default_factory=lambda: defaultdict(list))
     excess_by_due: dict[int, Decimal] = msgspec.field(default_factory=lambda: defaultdict(Decimal))
@@ -74,6 +80,11 @@ class ListedLedger(Struct, kw_only=True):
 
     def list_imported(self, party_ids: Iterable[int], year: int) -> list[RecordedPayment]:
         return [payment for party_id in sorted(party_ids) for payment in self.imported_payments[party_id, year]]
+
+    def list_corrections(self, party_ids: Iterable[int], year: int) -> list[CorrectedPayment]:
+        """Return the corrected payments that lists gave for some members, or that are now theirs."""
+        corrections = (one for party_id in sorted(party_ids) for one in self.corrections.get((party_id, year), ()))
+        return list(dict.fromkeys(corrections))
 
     def find_larger_import(self, party_ids: Collection[int], year: int, listed: Decimal) -> RecordedPayment | None:
         """Return an imported payment above a ``listed`` total, unless its excess was refunded or went elsewhere."""

@@ -9,6 +9,7 @@ from decimal import Decimal
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.features.dues.importing.understanding.claims import ListedAccount, ListedClaim
+from secretariat.features.dues.importing.understanding.corrected_payments import find_outdated_claims
 from secretariat.features.dues.importing.understanding.dues_entries import ParsedDuesEntry
 from secretariat.features.dues.importing.understanding.findings import ListFindings
 from secretariat.features.dues.importing.understanding.list_context import ListImportContext
@@ -61,8 +62,20 @@ def list_new_amounts(
             return date.min
         return claim.entry.planned_on or claim.entry.paid_on or context.today + timedelta(days=1)
 
-    claims = sorted(account.claims, key=build_sort_key)
+    # A claim that ignores a correction adds nothing, and its payment explains no other claim.
+    outdated = find_outdated_claims(account, party_ids, ledger, context.source.kind)
+    skipped = [(account.claims[index], ZERO) for index in outdated]
+    claims = sorted((claim for index, claim in enumerate(account.claims) if index not in outdated), key=build_sort_key)
+    if not claims:
+        return skipped
+
+    payments = ledger.list_payments(party_ids, account.year)
     recorded = ledger.sum_recorded(party_ids, account.year)
+    for payment in outdated.values():
+        if payment in payments:
+            payments.remove(payment)
+            recorded -= payment.amount
+
     if claims[0].entry.amount is None:  # « oui »: whatever is left to pay
         if context.source.was_imported and ledger.sum_imported(party_ids, account.year):
             return [(claims[0], ZERO)]
@@ -80,7 +93,6 @@ def list_new_amounts(
 
     # A recorded payment that cannot be one of the list's is other money, if the due has room for both.
     entries = [claim.entry for claim in claims]
-    payments = ledger.list_payments(party_ids, account.year)
     is_new_payment_list = context.source.kind is ListKind.PAYMENTS and not context.source.was_imported
     if account.is_additional:
         compared = entries if not is_new_payment_list else [entry for entry in entries if is_identified(entry)]
@@ -99,7 +111,23 @@ def list_new_amounts(
             recorded = max(recorded - other.amount, ZERO)
             room -= other.amount
 
-    return list(zip(claims, compute_new_amounts(entries, payments, recorded), strict=True))
+    return [*skipped, *zip(claims, compute_new_amounts(entries, payments, recorded), strict=True)]
+
+
+def explain_outdated_claim(context: ListImportContext, label: str, account: ListedAccount, claim: ListedClaim) -> str:
+    """Return a warning if a claim may ignore the correction of a payment, else an empty text."""
+    outdated = find_outdated_claims(account, account.refs, context.ledger, context.source.kind)
+    if not any(account.claims[index] is claim for index in outdated):
+        return ""
+    return format_correction_warning(label)
+
+
+def format_correction_warning(label: str) -> str:
+    return _(
+        "{label}: this amount is not imported, because the payment was corrected in the program. If more was paid, "
+        "enter it.",
+        label=label,
+    )
 
 
 def is_paid_by_other_means(context: ListImportContext, account: ListedAccount, entry: ParsedDuesEntry) -> bool:

@@ -25,6 +25,15 @@ class RecordedPayment(NamedTuple):
     deposit_from: date | None
 
 
+class CorrectedPayment(NamedTuple):
+    """An imported payment that was corrected in the program: as its list gave it, and as it is now."""
+
+    listed: RecordedPayment
+    current: RecordedPayment
+    is_dated: bool  # by its list
+    had_gift: bool
+
+
 class RecordedGift(NamedTuple):
     """A gift in the book. ``listed_year`` is the starting year of the season whose list brought it, if any."""
 
