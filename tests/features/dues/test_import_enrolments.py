@@ -120,7 +120,7 @@ def test_lower_amount_becomes_a_discount_and_higher_one_applies_for_one_season(
     report = club.import_list(text)
     assert report.warnings == 0
     assert club.dues() == [(54, 54), (50, 0), (75, 20)]
-    assert club.discounts() == [Discount(percent=10, year=2026), Discount(amount=Decimal(10), year=2026)]
+    assert club.discounts() == [Discount(amount=Decimal(6), year=2026), Discount(amount=Decimal(10), year=2026)]
 
     club.go_to(2027, 6)
     season = club.app.dues.season_draft()
@@ -480,3 +480,13 @@ def test_an_order_does_not_enrol_the_sister_who_stopped(club: Club) -> None:
 
     assert club.dues(2027) == [(100, 100)]
     assert len(load_unrenewed_ids(club.app)) == 1
+
+
+@pytest.mark.parametrize(("listed", "sum_off"), [(152, 38)])
+def test_sum_off_a_listed_amount_does_not_grow_with_a_further_class(club: Club, listed: int, sum_off: int) -> None:
+    header = "Nom;Prénom;Tarif;Activités"
+    club.import_list(f"{header};Montant dû\nRoux;Léa;Enfant;Piano;{listed}\n", activities=ACTIVITIES)
+    club.import_list(f"{header}\nRoux;Léa;Enfant;Piano, Chorale\n", activities=ACTIVITIES)
+
+    assert club.dues() == [(listed + 30, 0)]
+    assert club.discounts() == [Discount(amount=Decimal(sum_off), year=2026)]
