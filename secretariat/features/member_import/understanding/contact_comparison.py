@@ -20,6 +20,7 @@ from secretariat.features.member_import.understanding.member_update import (
 from secretariat.features.member_import.understanding.phone_cells import MOBILE_PREFIXES
 from secretariat.features.member_import.understanding.value_comparison import is_same_value
 from secretariat.features.members.commands import NewContact
+from secretariat.features.members.fields.enum_parsing import is_accounts_function
 from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.fields.value_text import format_field_value
 from secretariat.features.members.rows import ContactRow
@@ -224,29 +225,55 @@ def _report_representative_change(change: MemberImportUpdate, contacts: Sequence
     named = [*edited.values(), *((contact.name, contact.roles) for contact in change.new_contacts)]
     after = next((name for name, roles in named if ContactRoleKind.REPRESENTATIVE in roles), None)
     names_other = change.new_contacts and any(contact.roles != (ContactRoleKind.INVOICING,) for contact in contacts)
+    names_other = names_other or (change.lists_enrolments and not change.only_fills and _find_lead(contacts))
 
     if before and after and before.id not in edited:
         label = _(ROLE_LABELS[ContactRoleKind.REPRESENTATIVE])
         change.differences.append(Difference(label=label, before=before.name, after=after))
+        if ContactRoleKind.CONVOCATIONS in before.roles:
+            warning = _("{name} still receives the notices of meetings. Check the member’s record.", name=before.name)
+            change.warnings.append(warning)
     elif before and names_other and not any(_find_contact(contact, (before,)) for contact in contacts):
         warning = _("{name} stays the representative, though the list names somebody else.", name=before.name)
         change.warnings.append(warning)
         change.is_held |= not change.is_outdated
 
 
-def _is_successor(change: MemberImportUpdate, contact: NewContact, contacts: Sequence[NewContact]) -> bool:
-    """Return whether a new contact takes the place of the representative, who is not among the line's ``contacts``.
+def _find_lead(contacts: Sequence[NewContact]) -> NewContact | None:
+    """Return the one contact that a line gives as representative or, failing that, without any role."""
+    leads = [contact for contact in contacts if ContactRoleKind.REPRESENTATIVE in contact.roles]
+    leads = leads or [contact for contact in contacts if not contact.roles]
+    return leads[0] if len(leads) == 1 else None
+
+
+def _find_successor(change: MemberImportUpdate, contacts: Sequence[NewContact]) -> NewContact | None:
+    """Return the contact who takes the place of a representative who has left, or is not among a line's ``contacts``.
 
     Unless the user says so, that takes a season's list, and a representative whom an earlier list had named.
     """
     people = change.member.contacts
     before = _find_representative(people)
-    if before is None or change.is_outdated or ContactRoleKind.REPRESENTATIVE not in contact.roles:
-        return False
-    if _find_contact(contact, people) or any(_find_contact(other, (before,)) for other in contacts):
-        return False
-    is_accountant = ContactRoleKind.INVOICING in contact.roles
-    return change.prefers_file or (change.lists_enrolments and change.was_imported(before.name) and not is_accountant)
+    lead = _find_lead(contacts)
+    is_listed = before is not None and any(_find_contact(contact, (before,)) for contact in contacts)
+    if lead is None or is_listed or change.keeps_stored_values:
+        return None
+    if change.prefers_file:
+        return lead
+
+    row = _find_contact(lead, people) or _find_renamed_contact(change, lead)
+    is_accountant = ContactRoleKind.INVOICING in lead.roles
+    is_accountant |= row is not None and is_accounts_function(lead.function or row.function)
+    was_removed = change.was_imported(lead.name, "roles", (ContactRoleKind.REPRESENTATIVE,))
+    if is_accountant or was_removed or not change.lists_enrolments:
+        return None
+    return lead if before is None or change.was_imported(before.name) else None
+
+
+def _promote(change: MemberImportUpdate, contact: NewContact) -> NewContact:
+    """Return a listed contact as the representative, with the other roles that the record gives her."""
+    row = _find_contact(contact, change.member.contacts) or _find_renamed_contact(change, contact)
+    kept = [role for role in row.roles if role is not ContactRoleKind.ALTERNATE] if row else []
+    return replace(contact, roles=tuple(dict.fromkeys((ContactRoleKind.REPRESENTATIVE, *contact.roles, *kept))))
 
 
 def compare_contacts(change: MemberImportUpdate, contacts: Sequence[NewContact], with_roles: bool) -> None:
@@ -262,6 +289,10 @@ def compare_contacts(change: MemberImportUpdate, contacts: Sequence[NewContact],
             )
         )
 
+    successor = None if with_roles else _find_successor(change, contacts)
     for contact in contacts:
-        _compare_contact(change, contact, with_roles or _is_successor(change, contact, contacts))
+        if contact is successor:
+            _compare_contact(change, _promote(change, contact), with_roles=True)
+        else:
+            _compare_contact(change, contact, with_roles)
     _report_representative_change(change, contacts)
