@@ -7,7 +7,8 @@ from datetime import date
 from operator import itemgetter
 from typing import Any
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_first_few_names
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
@@ -40,7 +41,7 @@ from secretariat.features.members.mutations.membership_states import change_memb
 from secretariat.features.members.mutations.party_names import update_party_names
 from secretariat.features.members.queries.members import load_parties_with_membership
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
-from secretariat.features.members.rules.members import AddressKind
+from secretariat.features.members.rules.members import ENDED, AddressKind
 from secretariat.features.members.rules.sizes import SizeMeasure
 
 _MEMBERS_PER_STEP = 5_000  # inserted between two updates of the progress
@@ -218,12 +219,20 @@ def _build_edit(change: MemberImportUpdate, groups: ImportGroupIds, territory: T
 
 def _change_states(unit: WriteUnit, updates: Iterable[MemberImportUpdate], today: date) -> None:
     values_by_party = {update.member.party_id: update.values for update in updates if "state" in update.values}
+    leavers = []
     with unit.batch():
         for party, membership in load_parties_with_membership(unit, list(values_by_party)):
             values = values_by_party[party.id]
             change_membership_state(
                 unit, membership, values["state"], values["state_since"], "", _("Import"), today=today
             )
+            if values["state"] in ENDED:
+                leavers.append(party.name)
+
+    if leavers:
+        names = format_first_few_names(leavers)
+        notice = ngettext("Departure recorded: {names}.", "Departures recorded: {names}.", len(leavers), names=names)
+        unit.notices.append(notice)
 
 
 def _edit_contact(unit: WriteUnit, contact: Contact, person: Party, edits: Mapping[str, Any], today: date) -> None:

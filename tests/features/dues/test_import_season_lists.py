@@ -11,6 +11,7 @@ from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.errors import LoweredDuesError
 from secretariat.features.member_import.rows import ImportAnswers
+from secretariat.features.members.queries.season_members import load_members_on, load_season_members
 from tests.helpers import member_imports
 from tests.helpers.document_text import english_screens
 from tests.helpers.services.online_club import Club
@@ -44,6 +45,24 @@ def test_second_list_enrols_the_returning_members_who_have_not_paid(club):
     import_lines(club, PAID_HEADER, "Said;Karim;Adulte;240;Espèces;12/09/2027", "Leroy;Marc;Adulte;;;")
 
     assert club.dues(2027)["Marc"] == (120, 0)
+
+
+@pytest.mark.parametrize("payment", ["80;Espèces;12/06/2027", ";;"], ids=["paid", "unpaid"])
+@pytest.mark.parametrize("imported_on", [(2027, 6, 20), (2027, 9, 20)], ids=["June", "September"])
+def test_newcomer_on_next_seasons_list_is_neither_counted_nor_asked_the_season_before(club, payment, imported_on):
+    import_lines(club, PAID_HEADER, "Leroy;Marc;Adulte;120;Espèces;12/09/2026")
+    club.go_to(*imported_on)
+
+    import_lines(club, PAID_HEADER, "Leroy;Marc;Adulte;;;", f"Noel;Rose;Enfant;{payment}", year=2027)
+
+    assert club.dues(2026) == {"Marc": (120, 120)}
+    assert club.dues(2027)["Rose"][0] == 80
+    party_id = club.find("Rose")
+    with club.app.store.read() as unit:
+        for members in (load_season_members(unit.session, 2026), load_members_on(unit.session, date(2027, 6, 25))):
+            assert not members[party_id].is_member
+            assert not members[party_id].is_to_renew
+        assert load_members_on(unit.session, date(2027, 9, 25))[party_id].is_member
 
 
 def test_second_list_of_rates_enrols_the_returning_members(club):
@@ -218,3 +237,13 @@ def test_payments_go_to_the_child_whom_a_line_names_beside_its_payer(club):
     )
 
     assert club.dues() == {"Alice": (120, 120), "Basile": (120, 50)}
+
+
+def test_notice_of_an_import_says_who_has_left(club):
+    import_lines(club, "Nom;Prénom;Tarif", "Leroy;Marc;Adulte", "Said;Karim;Adulte")
+    notices = []
+    club.app.store.changes.subscribe(lambda change: notices.extend(change.notices))
+
+    import_lines(club, "Nom;Prénom;Statut", "Leroy;Marc;Démissionnaire", "Said;Karim;Actif")
+
+    assert "Départ enregistré : Marc Leroy." in [" ".join(notice.split()) for notice in notices]

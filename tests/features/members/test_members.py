@@ -7,11 +7,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from sqlalchemy import event
+from sqlalchemy import event, select
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import InvalidDateError
 from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationError
+from secretariat.db.change_journal import journal_entry
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.commands import (
     AddConsent,
@@ -475,6 +476,15 @@ def test_a_bulk_change_is_previewed_and_applied_as_one_undo_step(app: Applicatio
         assert detail.membership is not None
         assert detail.membership.category == "Écoles"
         assert (detail.channel, detail.domains) == (Channel.PAPER, ("Cloud", "Data"))
+
+
+def test_several_departures_are_named_as_such(app: Application, category_id: int) -> None:
+    ids = [app.members.add_member(build_member(category_id, name=name)) for name in ("Alpilo", "Baliza")]
+    app.members.change_state(*(ChangeState(party_id=id_, state=State.RESIGNED, since=date(2027, 1, 1)) for id_ in ids))
+
+    with app.store.read() as unit:
+        messages = unit.session.scalars(select(journal_entry.c.message).order_by(journal_entry.c.id)).all()
+    assert messages[-1] == "Departure of {count} members recorded"
 
 
 def test_no_state_changes_if_one_member_cannot_take_it(app: Application, category_id: int) -> None:

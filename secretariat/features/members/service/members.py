@@ -235,7 +235,9 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
         with self._store.write(N_("State changed")) as unit:
             for command in commands:
                 self._change_state(unit, command)
-            if len(commands) > 1:
+            if len(commands) > 1 and all(command.state in ENDED for command in commands):
+                unit.label(N_("Departure of {count} members recorded"), count=len(commands))
+            elif len(commands) > 1:
                 unit.label(N_("{count} members changed"), count=len(commands))
 
     def _change_state(self, unit: WriteUnit, command: ChangeState) -> None:
