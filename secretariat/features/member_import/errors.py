@@ -45,6 +45,10 @@ class UnknownDepositError(UserError):
     """Raised when the user has not said whether orders below the price are deposits."""
 
 
+class UnknownTaxError(UserError):
+    """Raised when neither the titles of a list nor the user say whether its amounts include the tax."""
+
+
 class UnpricedSeasonError(UserError):
     """Raised when a list is for a past season whose rates the user has not given."""
 

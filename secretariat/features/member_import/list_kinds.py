@@ -12,3 +12,11 @@ class ListKind(StrEnum):
     """The members of a season, whether they have paid or not."""
     PAYMENTS = "payments"
     """One line for each payment. No amount sets a due."""
+
+
+class ListedTax(StrEnum):
+    """The answers to whether a list's amounts include the tax, for the columns whose titles do not say."""
+
+    INCLUDED = "included"
+    EXCLUDED = "excluded"
+    ONLY_IN_PAYMENTS = "only-in-payments"

@@ -14,10 +14,11 @@ from typing import overload
 import msgspec
 
 from secretariat.core.i18n import N_, _, document_language, for_document, ngettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion
 from secretariat.core.structs import Struct
 from secretariat.features.member_import.column_questions import ActivityCandidate
-from secretariat.features.member_import.list_kinds import ListKind
+from secretariat.features.member_import.list_kinds import ListedTax, ListKind
 from secretariat.features.member_import.understanding.imported_line_draft import build_line_key
 from secretariat.formats.table_writer import write_table
 from secretariat.importing.figure_columns import FigureColumn
@@ -127,6 +128,19 @@ class DepositQuestion(Struct, frozen=True, kw_only=True):
     """None until the user answers. Meanwhile, a preview counts a deposit."""
 
 
+class TaxQuestion(Struct, frozen=True, kw_only=True):
+    """The question whether the amounts under some ``headers`` include the tax. ``answer`` is None while it is open."""
+
+    headers: tuple[str, ...]
+    choices: tuple[ListedTax, ...]
+    answer: ListedTax | None
+
+    @property
+    def text(self) -> str:
+        columns = format_list([f"« {header} »" for header in self.headers])
+        return _("Are the amounts of {columns} before tax, or do they include it?", columns=columns)
+
+
 class LoweredDue(Struct, frozen=True, kw_only=True):
     """An existing due that a list lowers by ``amount``. ``text`` gives its members and both totals."""
 
@@ -157,6 +171,11 @@ class ListedSeasonSummary(Struct, frozen=True, kw_only=True):
     lowered_dues: tuple[LoweredDue, ...] = ()
     lowering_needs_answer: bool = False
     deposit_questions: tuple[DepositQuestion, ...] = ()
+    tax_question: TaxQuestion | None = None
+
+    @property
+    def open_tax_question(self) -> TaxQuestion | None:
+        return self.tax_question if self.tax_question and self.tax_question.answer is None else None
 
 
 class ListedDebt(Struct, frozen=True, kw_only=True):
@@ -217,6 +236,7 @@ class ImportAnswers:
     """Whether she chose the alternative, for each of the report's ``form_questions`` that she has answered."""
     full_prices: Dictionary[str, bool] = field(default_factory=dict)
     """Whether a low amount is the price rather than a deposit, by the rate of the orders as the list writes it."""
+    tax: ListedTax | None = None
     owing: frozenset[int] | None = None
     """For a list without payments, the keys of the lines that still owe; None if all do."""
     payments: PaymentAnswers = field(default_factory=PaymentAnswers)

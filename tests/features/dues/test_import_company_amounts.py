@@ -17,9 +17,12 @@ from secretariat.features.dues.commands import CallDues
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.member_import.club_columns import ColumnRole
+from secretariat.features.member_import.list_kinds import ListedTax
 from secretariat.features.member_import.rate_matching import UnknownRatesError
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
-from secretariat.features.members.models import Membership
+from secretariat.features.members.models import Contact, Membership
+from secretariat.features.members.mutations.contacts import end_contact
+from secretariat.features.members.queries.member_emails import MemberEmailResolver
 from secretariat.features.members.rules.members import ContactRoleKind
 from tests.helpers import member_imports
 from tests.helpers.dues_sheets import format_dues
@@ -103,9 +106,7 @@ def test_payments_that_no_season_can_take_make_the_import_partial(app, tmp_path)
         ("Cotisation HT;Payé|500;oui|1000;non|2 x 400;oui", "600/600 1200/0 960/960"),
         ("Cotisation H.T.;Payé TTC|500;600|1000;|800;100", "600/600 1200/0 960/100"),
         ("Cotisation HT;Payé le|1000;02/02/2026|1000;03/02/2026|1000;04/02/2026", "1200/1200 1200/1200 1200/1200"),
-        ("Montant dû;Payé|1000;1000|1000;|1000;1000", "1200/1200 1200/0 1200/1200"),
-        ("Montant dû;Payé|1200;1000|1200;|1200;1000", "1200/1000 1200/0 1200/1000"),
-        ("Montant dû;Payé|1000;1200|1000;|1000;1000", "1200/1200 1200/0 1200/1000"),
+        ("Total TTC;Payé|1200;1000|1200;|1200;1000", "1200/1000 1200/0 1200/1000"),
         ("Total TTC;Payé|1000;oui|1000;non|1000;oui", "1000/1000 1000/0 1000/1000"),
         ("Montant HT;TVA;Total TTC;Payé|500;100;600;oui|1000;200;1200;non|800;160;960;oui", "600/600 1200/0 960/960"),
     ],
@@ -117,6 +118,32 @@ def test_amounts_listed_before_tax_get_the_tax_of_the_scale(app, tmp_path, cells
 
     import_list(app, tmp_path, cells)
     assert format_dues(app) == expected
+
+
+@pytest.mark.parametrize("cells", ["Montant dû|1000|1000|1000", "Montant dû|900|700|500", "Montant payé|1000|1000|"])
+def test_amounts_whose_title_does_not_tell_their_tax_wait_for_the_answer(app, tmp_path, cells):
+    create_cluster(app, taxation=Taxation.VAT)
+    with pytest.raises(UserError, match="hors taxes"):
+        import_list(app, tmp_path, cells)
+    assert not app.overview.rows()
+    assert import_list(app, tmp_path, cells, dry_run=True).totals is None
+
+
+@pytest.mark.parametrize(
+    ("cells", "tax", "expected"),
+    [
+        ("Montant dû;Payé|1000;1000|1000;|1000;1000", "excluded", "1200/1200 1200/0 1200/1200"),
+        ("Montant dû;Payé|1000;1000|1000;|1000;1000", "included", "1000/1000 1000/0 1000/1000"),
+        ("Montant dû;Payé|1200;1000|1200;|1200;1000", "included", "1200/1000 1200/0 1200/1000"),
+        ("Montant dû;Payé|1000;1200|1000;|1000;1000", "only-in-payments", "1200/1200 1200/0 1200/1000"),
+        ("Cotisation HT;Payé|500;500|700;|800;100", "excluded", "600/600 840/0 960/120"),
+    ],
+)
+def test_answer_says_which_amounts_get_the_tax(app, tmp_path, cells, tax, expected):
+    create_cluster(app, taxation=Taxation.VAT)
+    for _attempt in range(2):
+        import_list(app, tmp_path, cells, answers=ImportAnswers(tax=ListedTax(tax)))
+        assert format_dues(app) == expected
 
 
 def test_total_row_before_tax_agrees_with_the_dues_despite_rounding(app, tmp_path):
@@ -147,6 +174,29 @@ def test_list_of_enrolments_replaces_the_representative_that_an_earlier_list_nam
     party_id = next(row.id for row in app.overview.rows() if row.name == "Alto Bois")
     contacts = app.members.member(party_id).contacts
     assert [row.name for row in contacts if ContactRoleKind.REPRESENTATIVE in row.roles] == [expected]
+
+
+CONTACT_TITLES = "Contact 1;E-mail contact 1;Contact 2;E-mail contact 2;Montant dû"
+CONTACT_CELLS = CONTACT_TITLES + "|{};1000|Léa Brun;;;;1000|Tom Abel;;;;1000"
+
+
+@pytest.mark.parametrize("has_left", [False, True])
+@pytest.mark.parametrize("contacts", ["Max Moulin;max@alto.example;;", ";;Max Moulin;max@alto.example"])
+def test_contact_whom_the_next_list_keeps_replaces_the_representative_that_it_drops(app, tmp_path, contacts, has_left):
+    create_cluster(app)
+    import_list(app, tmp_path, CONTACT_CELLS.format("Anne Roy;anne@alto.example;Max Moulin;max@alto.example"))
+    party_id = next(row.id for row in app.overview.rows() if row.name == "Alto Bois")
+    app.store.clock = FixedClock(datetime(2026, 12, 14, 10, tzinfo=UTC))
+    if has_left:
+        with app.store.write("Contact") as unit:
+            end_contact(unit, unit.get(Contact, app.members.member(party_id).contacts[0].id), date(2026, 6, 1))
+
+    import_list(app, tmp_path, CONTACT_CELLS.format(contacts), answers=ImportAnswers(year=2027))
+
+    people = app.members.member(party_id).contacts
+    assert [row.name for row in people if ContactRoleKind.REPRESENTATIVE in row.roles] == ["Max Moulin"]
+    with app.store.read() as unit:
+        assert MemberEmailResolver(unit.session, app.today).get_organisation_email(party_id, "") == "max@alto.example"
 
 
 @pytest.mark.parametrize("imported_on", [date(2026, 12, 14), date(2027, 2, 1)])

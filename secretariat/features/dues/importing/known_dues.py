@@ -34,7 +34,7 @@ from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.rates import find_year_scale, load_activities, load_rates
 from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
-from secretariat.features.dues.queries.scales import load_scale_lines, load_scale_reductions
+from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_periods import (
     find_open_next_season,
     load_first_year,
@@ -72,7 +72,6 @@ def load_known_dues(session: Session, today: date, named_year: int | None) -> Kn
     is_club = load_member_kind(session) is MemberKind.PERSONS
     scale = find_year_scale(session, period)
     has_scale = scale is not None
-    taxed_lines = load_scale_lines(session, scale.id).get(scale.id, ()) if scale and scale.taxation else ()
     campaigns = queries.load_campaign_rows(session)
     years = {
         row.year: MembershipPeriod(
@@ -101,7 +100,6 @@ def load_known_dues(session: Session, today: date, named_year: int | None) -> Kn
         is_next_season_open=find_open_next_season(session, today) is not None,
         has_scale=has_scale,
         taxation=scale.taxation if scale else None,
-        scale_amounts={line.amount for line in taxed_lines},
         has_reductions=any(rule.is_applied for rules in load_scale_reductions(session).values() for rule in rules),
         has_season_cheques=has_cheques_since(session, period.starts_on),
         has_later_member_list=precedes_member_list(session, running.starts_on - timedelta(days=1)),

@@ -392,6 +392,7 @@ class ImportReviewStep(QWidget):
             values=self.values.answers(),
             activities=self.rates.answers(of_activities=True),
             year=self.season.answer.year if self.season.answer else None,
+            tax=self.season.tax_answer,
             owing=self.owing.answer(),
             payments=self.payments.answers(),
             full_prices=self.deposits.answers(),

@@ -7,8 +7,8 @@ from typing import NamedTuple
 from PySide6.QtCore import QSignalBlocker, Signal
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.member_import.list_kinds import ListKind
-from secretariat.features.member_import.rows import ImportReport
+from secretariat.features.member_import.list_kinds import ListedTax, ListKind
+from secretariat.features.member_import.rows import ImportReport, TaxQuestion
 from secretariat.features.member_import.text import format_list_kind, format_lowering_question
 from secretariat.features.member_import.ui.question_rows import ImportChoiceRow
 from secretariat.ui.widgets.layout_containers import Panel
@@ -41,11 +41,13 @@ class ImportSeasonQuestions(Panel):
             _("Lowered dues"),
             [(None, _("Choose…")), (True, _("Yes, follow the list")), (False, _("No, keep the amounts"))],
         )
+        self.tax = ImportChoiceRow(_("Tax"))
+        self._tax_choices: tuple[ListedTax, ...] = ()
         self._choices: dict[int, str] = {}
         self._answers: dict[str, ListKindAnswer] = {}
         self._answer: ListKindAnswer | None = None
-        self.add(self.kind, self.family, self.protected, self.lowered)
-        for choice_row in (self.family, self.protected, self.lowered):
+        self.add(self.kind, self.tax, self.family, self.protected, self.lowered)
+        for choice_row in (self.tax, self.family, self.protected, self.lowered):
             choice_row.answer.currentIndexChanged.connect(self.changed)
         self.kind.answer.currentIndexChanged.connect(self._on_kind_chosen)
 
@@ -53,6 +55,28 @@ class ImportSeasonQuestions(Panel):
     def answer(self) -> ListKindAnswer | None:
         """Return what the user chose that the file is; None while she leaves it to the program."""
         return self._answer
+
+    @property
+    def tax_answer(self) -> ListedTax | None:
+        value = self.tax.answer.value()
+        return ListedTax(value) if value else None
+
+    def _show_tax(self, question: TaxQuestion | None) -> None:
+        self.tax.ask(question.text if question else "")
+        if question is None or question.choices == self._tax_choices:
+            return
+
+        # An answer about the amounts due says nothing of a column of payments that is read afterwards.
+        self._tax_choices = question.choices
+        texts = {
+            ListedTax.INCLUDED: _("With tax"),
+            ListedTax.EXCLUDED: _("Before tax"),
+            ListedTax.ONLY_IN_PAYMENTS: _("Dues before tax, payments with tax"),
+        }
+        options: list[tuple[str | None, str]] = [(choice.value, texts[choice]) for choice in question.choices]
+        with QSignalBlocker(self.tax.answer):
+            self.tax.answer.set_options([(None, _("Choose…")), *options])
+            self.tax.answer.set_value(None)
 
     def _on_kind_chosen(self) -> None:
         self._answer = self._answers.get(self.kind.answer.value())
@@ -94,6 +118,7 @@ class ImportSeasonQuestions(Panel):
         """Say what the file is, and show the questions that it raises."""
         summary = report.season
         self._show_kind(report)
+        self._show_tax(summary.tax_question)
 
         family = _("Families in this list get {discount}. Is this your family discount?")
         self.family.ask(family.format(discount=summary.family_discount) if summary.family_discount else "")
@@ -115,13 +140,14 @@ class ImportSeasonQuestions(Panel):
     def forget(self) -> None:
         self._answer = None
         with QSignalBlocker(self):
-            for choice_row in (self.family, self.protected, self.lowered):
+            for choice_row in (self.tax, self.family, self.protected, self.lowered):
                 choice_row.answer.set_value(None)
 
     def focus_problem(self) -> str:
         """Focus the first question that waits for an answer, and return what to do; empty if there is none."""
         problems = {
             self.kind: _("Choose what this file holds, and for which season."),
+            self.tax: _("Say whether the amounts include the tax."),
             self.lowered: _("Say whether these dues are lowered."),
         }
         for choice_row, problem in problems.items():

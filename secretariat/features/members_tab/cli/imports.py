@@ -35,9 +35,10 @@ from secretariat.features.member_import.errors import (
     UnknownDepositError,
     UnknownInstalmentsError,
     UnknownListKindError,
+    UnknownTaxError,
     UnpricedSeasonError,
 )
-from secretariat.features.member_import.list_kinds import ListKind
+from secretariat.features.member_import.list_kinds import ListedTax, ListKind
 from secretariat.hookspecs.cli import ONLINE_PAYMENT_COMMANDS, Subparsers
 
 if TYPE_CHECKING:
@@ -49,6 +50,10 @@ if TYPE_CHECKING:
 
 _HOUSEHOLD_WORDS = ("household", "foyer")
 _PAYER_WORDS = ("", "person", "personne", *_HOUSEHOLD_WORDS)
+_OPTION_HINTS: dict[type[UserError], str] = {
+    LoweredDuesError: N_("{refusal} Add --lower-dues or --no-lower-dues."),
+    UnknownTaxError: N_("{refusal} Add --tax included, --tax excluded or --tax only-in-payments."),
+}
 
 
 class ColumnMappingOptionError(UserError):
@@ -65,6 +70,8 @@ def add_import_command(members: Subparsers) -> None:
     import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
     add_figure_option(import_parser)
     import_parser.add_argument("--kind", choices=list(map(str, ListKind)), help=_("say what the file holds"))
+    tax_help = _("say whether the amounts include the tax, where their titles do not")
+    import_parser.add_argument("--tax", choices=list(map(str, ListedTax)), help=tax_help)
 
     settled_help = _("for a list without payments: the dues were settled before the import")
     import_parser.add_argument("--settled", action="store_true", help=settled_help)
@@ -162,11 +169,11 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
         if arguments.settled or arguments.owing:
             answers = replace(answers, owing=_find_line_keys(preview(answers), arguments.owing))
         return run(answers, dry_run=arguments.dry_run)
-    except LoweredDuesError as error:
-        raise LoweredDuesError(N_("{refusal} Add --lower-dues or --no-lower-dues."), refusal=error) from error
     except UnknownListKindError as error:
         message = N_("{refusal} Add --kind payments or --kind enrolments.")
         raise UnknownListKindError(message, refusal=error) from error
+    except (LoweredDuesError, UnknownTaxError) as error:
+        raise type(error)(_OPTION_HINTS[type(error)], refusal=error) from error
     except UnchosenRateError as error:
         message = N_("{refusal} Add --default-rate with one of: {choices}.")
         raise UnchosenRateError(message, refusal=error, choices=error.values["choices"]) from error
@@ -315,6 +322,8 @@ def _echo_import_problems(report: ImportReport, answers: ImportAnswers) -> None:
     if (unrated := report.default_rate_question) and unrated.answer is None:
         message = _("{refusal} Add --default-rate with one of: {choices}.")
         echo_error(message.format(refusal=unrated.text, choices=", ".join(unrated.choices)))
+    if untaxed := report.season.open_tax_question:
+        echo_error(_(_OPTION_HINTS[UnknownTaxError], refusal=untaxed.text))
     if report.is_kind_open:
         echo_error(_("This file seems to list payments. Add --kind payments or --kind enrolments."))
     for question_text in format_open_figures(report.figure_columns, report.currency):
@@ -408,6 +417,7 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
         default_rate=arguments.default_rate,
         activities=activities,
         year=arguments.year,
+        tax=ListedTax(arguments.tax) if arguments.tax else None,
         proposals={f"{kind}:{line}": False for line in arguments.no_family for kind in ("family", "guardian", "split")},
         accepts_all=arguments.households,
         full_prices=dict.fromkeys(arguments.deposits, False) | dict.fromkeys(arguments.full_prices, True),

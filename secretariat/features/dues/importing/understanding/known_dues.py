@@ -68,7 +68,6 @@ class KnownDues(Struct, frozen=True, kw_only=True):
         campaigns: Whether each campaign is open.
         has_scale: Whether the list's season has prices.
         taxation: The tax that those prices include, if they were typed before it.
-        scale_amounts: The prices of all its rates and brackets, if it has such a tax.
         is_priced_by_list: Whether dues are called, and the list's amounts give its season a first scale.
         has_season_cheques: Whether a cheque was received since that season began.
         has_later_member_list: Whether the members were all entered during the running season.
@@ -90,7 +89,6 @@ class KnownDues(Struct, frozen=True, kw_only=True):
     is_next_season_open: bool
     has_scale: bool
     taxation: Taxation | None
-    scale_amounts: Collection[Decimal]
     has_reductions: bool
     has_season_cheques: bool
     has_later_member_list: bool

@@ -46,6 +46,7 @@ from secretariat.features.dues.importing.understanding.net_columns import NetCol
 from secretariat.features.dues.importing.understanding.payment_cells import OWED_PATTERN
 from secretariat.features.dues.importing.understanding.payment_comparison import (
     describe_payment,
+    explain_outdated_claim,
     explain_skipped_payment,
     find_other_season,
     is_paid_by_other_means,
@@ -816,7 +817,10 @@ class DuesListReader:
         """Account for what recorded payments cover of a claim, unless it may be other money; warn where needed."""
         warnings = self.findings.warnings[claim.member.position]
         dues = self.context.ledger.list_dues(account.refs, account.year)
-        warning = ""
+        if warning := explain_outdated_claim(self.context, label, account, claim):
+            warnings.append(warning)
+            return
+
         if dues and is_whole:
             warning = explain_skipped_payment(self.context, label, account, claim, dues[0])
             if is_payment_left_out(self.context, account, claim.entry, dues[0]):
@@ -846,6 +850,7 @@ class DuesListReader:
             label=self.context.period.label,
             choices=self.context.list_season_choices(),
             recent_seasons=list_recent_seasons(self.context),
+            tax_question=self._net_columns.question,
             amount_column=self.context.amount_column,
             other_season_columns=self.context.itemised.other_season_columns,
         )

@@ -15,8 +15,9 @@ from secretariat.features.member_import.amount_cells import parse_written_amount
 from secretariat.features.member_import.club_columns import DUE_ROLES, PAID_ROLES, ColumnRole
 from secretariat.features.member_import.exported_columns import is_own_export
 from secretariat.features.member_import.hookspecs import ListedDuesSource
+from secretariat.features.member_import.list_kinds import ListedTax
+from secretariat.features.member_import.rows import TaxQuestion
 from secretariat.formats.header_detection import split_header_words
-from secretariat.importing.cells import SAMPLE_ROW_COUNT
 
 _TAXED_ROLES = {*DUE_ROLES, *PAID_ROLES, ColumnRole.SUBTOTAL, ColumnRole.DEDUCTION} - {ColumnRole.PAID_MARK}
 _BEFORE_TAX = re.compile(r"\b(?:h ?t|hors (?:taxes?|tva|tgc))\b")
@@ -52,35 +53,50 @@ def check_tax_known(source: ListedDuesSource, known: KnownDues) -> None:
 
 
 class NetColumns:
-    """The columns of amounts before tax, at ``positions``. There are none unless the prices were typed before tax."""
+    """The columns of amounts before tax, at ``positions``. There are none unless the prices were typed before tax.
+
+    ``question`` asks about the columns whose titles say neither « HT » nor « TTC », if there are any.
+    """
 
     def __init__(self, source: ListedDuesSource, known: KnownDues) -> None:
         self._source = source
         self._known = known
         self.positions: list[int] = []
+        self.question: TaxQuestion | None = None
         if known.taxation and source.order_columns is None and not is_own_export(source.table.headers):
-            net_prices = {known.taxation.remove_tax(price, known.currency) for price in known.scale_amounts}
-            self.positions = self._find_positions(net_prices.difference(known.scale_amounts))
+            self._read_columns()
 
-    def _find_positions(self, net_prices: set[Decimal]) -> list[int]:
-        """Return the columns whose titles say « HT », and those that mostly hold the ``net_prices`` of the scale."""
-        roles = self._source.roles
-        titles = _read_titles(self._source)
-        untold = [position for position, title in titles.items() if not _WITH_TAX.search(title)]
-        prices = [position for position in untold if roles[position] in DUE_ROLES]
-        net = {position for position in untold if _BEFORE_TAX.search(titles[position])}
-        net.update(position for position in prices if self._holds_mostly(position, net_prices))
+    def _read_columns(self) -> None:
+        source = self._source
+        titles = _read_titles(source)
+        untaxed = [position for position, title in titles.items() if not _WITH_TAX.search(title)]
+        self.positions = [position for position in untaxed if _BEFORE_TAX.search(titles[position])]
+        untold = [position for position in untaxed if position not in self.positions and self._has_amounts(position)]
+        dues = [position for position in untold if source.roles[position] not in PAID_ROLES]
+        payments = [position for position in untold if position not in dues]
 
         # Beside amounts due with tax, a payment of the net price has left the tax unpaid.
-        if net or not any(role in DUE_ROLES for role in roles.values()):
-            net.update(position for position in untold if self._holds_mostly(position, net_prices))
-        return sorted(net)
+        if not (dues or self.positions) and any(source.roles[position] in DUE_ROLES for position in titles):
+            payments = []
+        if source.records_payments is False:  # the amounts due may still change dues that were asked
+            payments = []
+            dues = dues if self._known.is_club or self._known.period.year in self._known.campaigns else []
+        if not (source.may_set_amounts and (dues or payments)):
+            return
 
-    def _holds_mostly(self, position: int, prices: set[Decimal]) -> bool:
-        """Return whether most amounts of a column, and more than one, are among some prices."""
-        cells = (row.cells[position] for row in self._source.table.rows[:SAMPLE_ROW_COUNT])
-        amounts = list(filter(None, map(sum_cell, cells)))
-        return sum(amount in prices for amount in amounts) > max(len(amounts) / 2, 1)
+        answer = source.answers.tax
+        self.question = TaxQuestion(
+            headers=tuple(source.table.headers[position] for position in sorted(dues + payments)),
+            choices=tuple(ListedTax) if dues and payments else (ListedTax.INCLUDED, ListedTax.EXCLUDED),
+            answer=answer,
+        )
+        if answer is ListedTax.EXCLUDED:
+            self.positions = sorted(self.positions + dues + payments)
+        elif answer is ListedTax.ONLY_IN_PAYMENTS:
+            self.positions = sorted(self.positions + dues)
+
+    def _has_amounts(self, position: int) -> bool:
+        return any(sum_cell(row.cells[position]) for row in self._source.table.rows)
 
     def format_note(self) -> str:
         """Return the sentence that names the columns and the tax; empty if there are none."""
