@@ -32,6 +32,8 @@ _FRACTIONS = {
     Fraction(1, 20): N_("one twentieth"),
     Fraction(1): N_("the whole"),
 }
+# Statutes give these shares as percentages, and nobody would recognise 30 % in « 3/10 ».
+_PERCENTAGES = frozenset(Fraction(percent, 100) for percent in (15, 30, 35, 40, 70))
 
 
 @retranslatable
@@ -240,7 +242,9 @@ def format_iban(text: str) -> str:
 
 
 def format_fraction(fraction: Fraction) -> str:
-    """Spell out a common fraction, e.g. « deux tiers »; write any other like « 3/5 »."""
+    """Spell out a common fraction, e.g. « deux tiers »; write any other like « 30 % » or « 3/5 »."""
+    if fraction in _PERCENTAGES:
+        return format_percent(fraction)
     label = _FRACTIONS.get(fraction)
     return _(label) if label else str(fraction)
 

@@ -133,8 +133,8 @@ SIMPLE_MAJORITY = (None, True)
 NO_PROXIES = (False, UNSPECIFIED)
 
 _DAYS = (*range(1, 61), 90)
-_SHARES = ("1/20", "1/10", "1/5", "1/4", "1/3", "1/2", "3/5", "2/3", "3/4")
-_SPECIAL_QUORUMS = (*((share, False) for share in _SHARES), ("1/2", True))
+SHARES = ("1/20", "1/10", "3/20", "1/6", "1/5", "1/4", "3/10", "1/3", "7/20", "2/5", "1/2", "3/5", "2/3", "7/10", "3/4")
+_SPECIAL_QUORUMS = (*((share, False) for share in SHARES), ("1/2", True))
 _MAJORITIES = (("1/2", True), *((share, False) for share in ("3/5", "2/3", "3/4", "1/1", "1/4")))
 _MAJORITY_BASES = {
     "expressed": N_("votes cast"),
@@ -172,7 +172,7 @@ DUES_DAY = _build_choice(
 )
 QUORUM = _build_blank(
     "quorum quorum_is_strict quorum_plus_one",
-    (NO_QUORUM, *((share, False, False) for share in _SHARES), ("1/2", True, False), ("1/2", True, True)),
+    (NO_QUORUM, *((share, False, False) for share in SHARES), ("1/2", True, False), ("1/2", True, True)),
     _format_quorum,
 )
 QUORUM_BASE = _build_choice(
@@ -214,7 +214,7 @@ SECOND_DELAY = _build_blank(
 )
 SECOND_QUORUM = _build_blank(
     "second_without_quorum second_quorum",
-    ((True, None), *((False, share) for share in (None, *_SHARES))),
+    ((True, None), *((False, share) for share in (None, *SHARES))),
     _format_second_quorum,
 )
 VIDEO = _build_choice(

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_fraction
 from secretariat.features.association.rules import ParameterType, StatuteParameterSpec
+from secretariat.features.meetings.statutes.rules.blanks import SHARES
 from secretariat.ui.widgets.combo_field import ComboField
 from secretariat.ui.widgets.value_edits import WholeNumberEdit
 
@@ -19,7 +20,7 @@ _MAX_CLAUSE_LENGTH = 300  # The clause must fit in a box on every convocation.
 _CHOICES: dict[ParameterType, tuple[Any, ...]] = {
     ParameterType.YES_NO: (True, False),
     ParameterType.LIMIT: (NO_LIMIT, *range(101), *range(105, 501, 5), 1000),
-    ParameterType.FRACTION: (NO_LIMIT, "1/20", "1/10", "1/5", "1/4", "1/3", "1/2", "3/5", "2/3", "3/4", "1/1"),
+    ParameterType.FRACTION: (NO_LIMIT, *SHARES, "1/1"),
 }
 
 
