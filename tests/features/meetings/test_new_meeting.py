@@ -106,3 +106,19 @@ def test_main_headings_are_read_without_their_numbers() -> None:
     text = "## 1. Bilan\n\nTexte.\n\n### Détail\n\n## 2 – Gala \\*2026\\*\n\n## 50 ans du club\n"
 
     assert read_heading_titles(text) == ["Bilan", "Gala *2026*", "50 ans du club"]
+
+
+@pytest.mark.parametrize(
+    ("kind", "expected"), [(AGO, ["Piano"]), (MeetingKind.EXTRAORDINARY, ["Modification des statuts", "Piano"])]
+)
+@pytest.mark.usefixtures("last_id")
+def test_a_change_of_statutes_does_not_come_back(app: Application, kind: MeetingKind, expected: list[str]) -> None:
+    first_id = app.meetings.save_meeting(SaveMeeting(kind=kind, held_on=date(2027, 6, 20)))
+    app.meetings.save_agenda_item(
+        SaveAgendaItem(meeting_id=first_id, title="Nouveau nom", subject=AgendaSubject.STATUTES)
+    )
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=first_id, title="Piano"))
+
+    agenda = app.meetings.detail(create_from_last(app, kind, date(2028, 6, 22))).agenda
+
+    assert [item.title for item in agenda] == expected

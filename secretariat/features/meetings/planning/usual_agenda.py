@@ -32,6 +32,7 @@ from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, g
 from secretariat.features.meetings.rules.agenda_titles import guess_subject, read_heading_titles
 from secretariat.features.meetings.rules.standard_resolutions import get_standard_resolution_text, omit_standard_text
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
+from secretariat.features.meetings.voting.subject_questions import ASKED_SUBJECTS
 
 
 def load_usual_items(session: Session, meeting: Meeting) -> list[DefaultAgendaItem]:
@@ -53,6 +54,11 @@ def load_usual_items(session: Session, meeting: Meeting) -> list[DefaultAgendaIt
         for item in last_items
         if item.subject not in (AgendaSubject.RATIFICATION, AgendaSubject.MINUTES)
     ]
+    # A change of statutes or of address is made once. Only the standard item, if this kind has one, takes its place.
+    if first := next((item for item in items if item.subject in ASKED_SUBJECTS), None):
+        standard = [item for item in _load_standard_items(session, meeting) if item.subject in ASKED_SUBJECTS]
+        index = items.index(first)
+        items[index:] = [*standard, *(item for item in items[index:] if item.subject not in ASKED_SUBJECTS)]
     if approval := next((item for item in last_items if item.subject is AgendaSubject.MINUTES), None):
         is_of_notes = "rendu" in approval.title.casefold()
         title = _("Approval of the previous meeting notes") if is_of_notes else _("Approval of the previous minutes")
