@@ -121,7 +121,7 @@ class CommitteeOverviewPage(QWidget):
 
         target = oldest.deadline.target
         rolled = oldest.deadline.rolled
-        if target == rolled:
+        if target == rolled or oldest.is_late:
             postponement = ""
         else:
             postponement = _(
@@ -308,11 +308,12 @@ def _format_seats_to_fill(detail: CommitteeDetail) -> str:
             date=format_short_date(detail.assembly_on),
         )
     else:
+        last_on = max((mandate.last_on for mandate in detail.ending if mandate.last_on), default=detail.assembly_on)
         text = ngettext(
             "To fill by {date}: {count} seat",
             "To fill by {date}: {count} seats",
             count,
-            date=format_short_date(detail.assembly_on),
+            date=format_short_date(last_on),
         )
 
     names = [mandate.person for mandate in detail.ending[:_MAX_NAMES]]
