@@ -107,19 +107,20 @@ class MemberImporter:
             raise build_no_name_error(self._source.table)
 
         season = self._get_season()
+        self.season_year = season.starts_on.year
         manual_edits = load_manual_edits(session, season)
         self.matched = MatchedMemberList(self.parsed, manual_edits, season.later_enrolled_ids, self._progress)
         if self._dues:
             self.matched.lines = replace(self.matched.lines, add_tax=self._dues.add_tax)
         self._lines = self.matched.lines
         self._refs = self._lines.refs
-        self._party_ids = set(self._lines.party_ids.values())
-        self._imported = ImportedValues(load_imported_hashes(session) if self._party_ids else {})
-        records = load_existing_members(session, self._party_ids, today)
+        self.party_ids = set(self._lines.party_ids.values())
+        self._imported = ImportedValues(load_imported_hashes(session) if self.party_ids else {})
+        records = load_existing_members(session, self.party_ids, today)
         self._changes = MemberChanges(self.matched, records, self._imported.last, season)
 
         self._signatures = self._read_signatures(session)
-        self._options = ListedOptions(session, self._imported, season.starts_on.year)
+        self._options = ListedOptions(session, self._imported, self.season_year)
         self.prices = LinePriceReader(
             session,
             command,
@@ -343,7 +344,7 @@ class MemberImporter:
     @screen_language()
     def add_totals(self, session: Session, report: ImportReport) -> ImportReport:
         """Return the report with the debts and totals of the written list, and a note if its own total differs."""
-        totals = self._loader.load_totals(session, self._party_ids) if self._loader else None
+        totals = self._loader.load_totals(session, self.party_ids) if self._loader else None
         report = replace(report, debts=self.debts, totals=totals, total_warning=self._source.sheet_warning)
         report = replace(report, left_out=self._line_dues.list_left_out())
         if self._loader:
@@ -415,7 +416,7 @@ class MemberImporter:
             self._signatures.write(unit, new_ids)
 
         parties = {index: new_ids.get(ref, ref) for index, ref in self._refs.items()}
-        self._party_ids.update(new_ids.values())
+        self.party_ids.update(new_ids.values())
         self._remember_lines(parties)
         if self._loader:
             self.notes = self._line_dues.record(unit, self._loader, new_ids, paid_on)

@@ -20,6 +20,7 @@ from secretariat.features.member_import.understanding.earlier_choices import MER
 from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.models import ImportMapping
 from secretariat.features.members.queries.imported_hashes import IMPORTED_HASHES_KEY
+from secretariat.features.members.queries.unlisted_members import LISTED_IDS_KEY
 
 _MAX_SAVED_DIGESTS = 60  # files per layout that are recognized when imported again
 
@@ -85,6 +86,8 @@ def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporte
 
     mapping = command.mapping
     undecided = saved.get(UNDECIDED_LINES_KEY, {}) | {source.digest: importer.matched.list_undecided_lines()}
+    listed = saved.get(LISTED_IDS_KEY, {})
+    year = str(importer.season_year)
     fields: dict[str, Any] = {
         "keys": list(mapping.keys),
         "told": list(detected.keys),  # what was detected, to tell the user's changes from it
@@ -99,6 +102,7 @@ def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporte
         ACTIVITY_NAMES_KEY: saved.get(ACTIVITY_NAMES_KEY, {}) | importer.prices.activities.list_choices(),
         MERGED_LINES_KEY: saved.get(MERGED_LINES_KEY, {}) | importer.chosen_party_ids,
         IMPORTED_HASHES_KEY: saved.get(IMPORTED_HASHES_KEY, {}) | importer.imported_hashes,
+        LISTED_IDS_KEY: listed | {year: sorted({*listed.get(year, ()), *importer.party_ids})},
         UNDECIDED_LINES_KEY: {digest: keys for digest, keys in undecided.items() if keys},
         "digests": [row.source_digest, *saved.get("digests", ())][:_MAX_SAVED_DIGESTS] if row else [],
     }

@@ -14,3 +14,9 @@ class ActivityMembersRoute(MembersRoute, frozen=True):
 
     activity_id: int = 0
     year: int | None = None
+
+
+class TickMembersRoute(MembersRoute, frozen=True):
+    """List the members, with some of them ticked."""
+
+    party_ids: tuple[int, ...] = ()

@@ -1,6 +1,7 @@
 """Test who is on the roll, convened and entitled to vote when seasons overlap."""
 
 from datetime import date
+from pathlib import Path
 
 import pytest
 
@@ -56,6 +57,31 @@ def test_before_the_dues_request_an_unpaid_member_votes_and_is_not_listed_as_unr
     meeting_id = app.meetings.save_meeting(build_assembly())
     assert list_roll(app, meeting_id) == {"Anne Petit": ""}
     assert app.meetings.unrenewed_names(meeting_id) == ()
+
+
+def import_names(app: Application, path: Path, *names: str) -> None:
+    lines = (f"{name};Claire;{name.lower()}@example.org" for name in names)
+    path.write_text("\n".join(("Nom;Prénom;E-mail", *lines)), encoding="utf-8")
+    app.imports.import_file(path)
+
+
+def test_without_prices_those_missing_from_the_list_of_the_season_have_not_renewed(
+    app: Application, tmp_path: Path
+) -> None:
+    create_club(app, ())
+    import_names(app, tmp_path / "a.csv", "Amar", "Blanc", "Colin", "Dumas", "Petit")
+    import_names(app, tmp_path / "b.csv", "Amar", "Blanc", "Colin", "Roux")
+    assert app.meetings.unrenewed_names(app.meetings.save_meeting(build_assembly())) == ()
+
+    with on_day(app, date(2027, 10, 1)):
+        autumn = app.meetings.save_meeting(build_assembly(held_on=date(2027, 11, 5)))
+        import_names(app, tmp_path / "c.csv", "Amar", "Simon")
+        assert app.meetings.unrenewed_names(autumn) == ()  # this list is too short to be the whole club
+
+        add_person(app, "Karim Vidal")
+        import_names(app, tmp_path / "d.csv", "Blanc", "Colin", "Roux", "Weber")
+        assert app.meetings.unrenewed_names(autumn) == ("Claire Dumas", "Claire Petit")
+        assert len(app.meetings.unlisted_ids()) == 2
 
 
 def leave_and_come_back(app: Application, party_id: int, category_id: int) -> None:

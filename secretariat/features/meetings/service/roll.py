@@ -10,6 +10,7 @@ from secretariat.core.questions import chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES, QuorumBase
+from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.meetings.models.meetings import Meeting, RollLine
 from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
@@ -35,6 +36,7 @@ from secretariat.features.meetings.text.roll_update import (
     build_payment_question,
     build_update_question,
 )
+from secretariat.features.members.queries.unlisted_members import load_unlisted_ids
 
 
 class RollFrozenError(UserError):
@@ -57,6 +59,14 @@ class RollActions(MeetingsServiceBase):
         """Load the names of those who would be convened to an assembly although they have not renewed."""
         with self._store.read() as unit:
             return load_unrenewed_names(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+
+    def unlisted_ids(self) -> tuple[int, ...]:
+        """Load the ids of those who have not renewed in an association without prices; empty in any other."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            if load_season_terms(unit.session, today).scale_id is not None:
+                return ()
+            return tuple(sorted(load_unlisted_ids(unit.session, today)))
 
     def freeze_roll(self, meeting_id: int) -> None:
         """Store the current electoral roll, so that later payments no longer change it (AG-14).

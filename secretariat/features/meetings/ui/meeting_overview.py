@@ -17,8 +17,10 @@ from PySide6.QtWidgets import (
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.roles import Permission
+from secretariat.core.routes import Route
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.dues.routes import RenewalsRoute
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
@@ -38,6 +40,7 @@ from secretariat.features.meetings.ui.meeting_labels import format_truncated_nam
 from secretariat.features.meetings.ui.meeting_steps import build_meeting_steps
 from secretariat.features.meetings.ui.quorum_card import MeetingQuorumCard
 from secretariat.features.meetings.ui.statute_checks_card import StatuteChecksCard
+from secretariat.features.members.routes import TickMembersRoute
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -281,8 +284,12 @@ class MeetingView(QFrame):
         self.guardian_warning.set_result("warn", title if names else "", advice)
         self.guardian_warning.setVisible(bool(names))
 
-    def show_unrenewed(self, names: Sequence[str]) -> None:
-        """Name the members who have not renewed, so that those who have left are not convened."""
+    def show_unrenewed(self, names: Sequence[str], unlisted_ids: tuple[int, ...] = ()) -> None:
+        """Name the members who have not renewed, so that those who have left are not convened.
+
+        ``unlisted_ids`` are their ids in an association without prices, whose page of dues lists nobody.
+        """
+        self.departures_route: Route = TickMembersRoute(party_ids=unlisted_ids) if unlisted_ids else RenewalsRoute()
         if not names:
             self.renewal_warning.set_result("warn", "")
             return

@@ -15,7 +15,6 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route, StatutesRoute, TaskMeetingRoute
 from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.dues.routes import RenewalsRoute
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.routes import (
@@ -299,7 +298,7 @@ class MeetingsPage(Page, ScanHandler):
         self.view.quorum.show_quorum(overview.roll, overview.quorum)
         self.view.show_later_statutes(overview.later_statutes_on)
         self.view.show_advice(overview.offers_statutes, overview.minors_without_guardian)
-        self.view.show_unrenewed(overview.unrenewed_names)
+        self.view.show_unrenewed(overview.unrenewed_names, overview.unlisted_ids)
         self.view.can_quote_minutes = overview.can_quote_minutes
 
         self._alerts.watch(overview.detail.id)
@@ -484,7 +483,7 @@ def connect_page_signals(page: MeetingsPage) -> None:
     editing = page.editing
     page.list.chosen.connect(page.on_meeting_selected)
     page.view.rules.statutes_requested.connect(lambda: page.context.go_to(StatutesRoute()))
-    page.view.departures_button.clicked.connect(lambda: page.context.go_to(RenewalsRoute()))
+    page.view.departures_button.clicked.connect(lambda: page.context.go_to(page.view.departures_route))
     page.view.member_requested.connect(lambda party_id: page.context.go_to(MemberRoute(party_id)))
     page.list.entered.connect(lambda _row: page.view.main.setFocus())
     page.list.create_requested.connect(page.new_record)

@@ -27,6 +27,7 @@ class MeetingOverviewData(Struct, frozen=True, kw_only=True):
     offers_statutes: bool
     minors_without_guardian: Mapping[int, str]
     unrenewed_names: tuple[str, ...]
+    unlisted_ids: tuple[int, ...]
     can_quote_minutes: bool
 
 
@@ -62,6 +63,7 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
     """Load a meeting with its roll, quorum, deadlines and agenda suggestions."""
     detail, roll = app.meetings.detail_and_roll(meeting_id)
     is_to_convene = detail.kind in ASSEMBLIES and detail.state is MeetingState.DRAFT
+    asks_guardians = is_to_convene and not detail.is_past
     return MeetingOverviewData(
         detail=detail,
         roll=roll,
@@ -70,7 +72,8 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
         suggestions=app.planning.agenda_suggestions(meeting_id),
         later_statutes_on=app.statutes.later_statutes_date(meeting_id),
         offers_statutes=is_to_convene and not app.statutes.has_any_sentence(),
-        minors_without_guardian=app.meetings.minors_without_guardian(meeting_id) if is_to_convene else {},
+        minors_without_guardian=app.meetings.minors_without_guardian(meeting_id) if asks_guardians else {},
         unrenewed_names=app.meetings.unrenewed_names(meeting_id) if is_to_convene else (),
+        unlisted_ids=app.meetings.unlisted_ids() if is_to_convene else (),
         can_quote_minutes=detail.minutes_state is MinutesState.NONE or app.minute_book.can_quote(meeting_id),
     )

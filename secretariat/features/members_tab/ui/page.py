@@ -24,7 +24,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.features.classes.routes import PrintClassListsRoute
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.meetings.routes import MeetingRoute
-from secretariat.features.members.routes import ActivityMembersRoute
+from secretariat.features.members.routes import ActivityMembersRoute, TickMembersRoute
 from secretariat.features.members.rules.members import State
 from secretariat.features.members_tab.member_filter_fields import ACTIVITY, ALL, CANDIDATES, FORMER
 from secretariat.features.members_tab.routes import (
@@ -81,6 +81,7 @@ _RUNNING_SEASON_ROUTES = (
     UnreachableMembersRoute,
     SavedListRoute,
     MissingPapersRoute,
+    TickMembersRoute,
 )
 
 
@@ -298,6 +299,8 @@ class MembersPage(BaseMembersPage):
                 if year is not None:
                     self.show_season(year)
                 self.live.call_when_loaded(lambda: self.filtering.show_activity(activity_id))
+            case TickMembersRoute(party_ids) if party_ids:
+                self.live.call_when_loaded(lambda: self._tick_members(party_ids))
             case ApplicantsRoute():
                 self.live.call_when_loaded(lambda: self.toolbar.chips.choose(CANDIDATES))
             case UnreachableMembersRoute():
@@ -316,6 +319,11 @@ class MembersPage(BaseMembersPage):
                 self.live.call_when_loaded(lambda: self.actions_.go_to(route))
             case MembersRoute():
                 self.live.call_when_loaded(self.filtering.clear)
+
+    def _tick_members(self, party_ids: tuple[int, ...]) -> None:
+        self.filtering.clear()
+        self.show_record(party_ids[0])
+        self.view.select_ids(party_ids)
 
     def _write_to_listed_members(self) -> None:
         self.actions_.write_to(self._selected_or_visible_rows())
