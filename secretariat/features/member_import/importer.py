@@ -58,6 +58,7 @@ from secretariat.features.member_import.understanding.line_reports import Import
 from secretariat.features.member_import.understanding.list_parsing import ParsedMemberList
 from secretariat.features.member_import.understanding.member_changes import ListSeason, MemberChanges
 from secretariat.features.member_import.understanding.new_custom_fields import format_new_field
+from secretariat.features.member_import.understanding.rate_partners import plan_rate_partners
 from secretariat.features.member_import.wrong_file_detection import build_no_name_error, format_side_list_warning
 from secretariat.features.members.fields.existing_member_values import load_existing_members
 from secretariat.features.members.queries.imported_hashes import load_imported_hashes
@@ -68,8 +69,16 @@ from secretariat.features.members.rules.field_definitions import (
     list_fields_tagged,
 )
 from secretariat.features.members.rules.members import ENDED, PartyKind
+from secretariat.importing.values import ValueQuestion
 
 _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)
+
+
+def _find_due_column(roles: Mapping[int, ColumnRole]) -> int | None:
+    """Return the position of the one column that gives what each line owes, or None."""
+    columns = [position for position, role in roles.items() if role is ColumnRole.AMOUNT_DUE]
+    columns = columns or [position for position, role in roles.items() if role in PRICE_ROLES]
+    return columns[0] if len(columns) == 1 else None
 
 
 class MemberImporter:
@@ -119,6 +128,7 @@ class MemberImporter:
         records = load_existing_members(session, self.party_ids, today)
         self._changes = MemberChanges(self.matched, records, self._imported.last, season)
 
+        record_rates = {party_id: record.values["category"] for party_id, record in records.items()}
         self._signatures = self._read_signatures(session)
         self._options = ListedOptions(session, self._imported, self.season_year)
         self.prices = LinePriceReader(
@@ -129,10 +139,11 @@ class MemberImporter:
             dues=self._dues,
             orders=self._orders,
             options=self._options,
-            record_rates={party_id: record.values["category"] for party_id, record in records.items()},
+            record_rates=record_rates,
         )
         self._changes.earlier_joining = self.prices.earlier_joining
         self._links = self._plan_links(session)
+        self._partner_questions = self._plan_rate_partners(record_rates)
 
         self._line_dues = ListedDues(self._dues, self._changes, self.prices, self._options, self._links)
         self._line_dues.compare()
@@ -186,6 +197,14 @@ class MemberImporter:
         split_lines = {proposal.line for proposal in self.parsed.split_proposals}
         reader.plan_links(links, indexes, split_lines, lambda ref: self._changes.changes_address(indexes[ref]))
         return links
+
+    def _plan_rate_partners(self, record_rates: Mapping[int, str]) -> list[ValueQuestion]:
+        """Ask who shares the household rate of each line without an amount, unless the list states its families."""
+        column = _find_due_column(self._mapping.roles)
+        states_families = ColumnRole.HOUSEHOLD in self._mapping.roles.values() or self._orders.is_order_list
+        if self._links is None or column is None or states_families:
+            return []
+        return plan_rate_partners(self._lines, column, self._links.families, record_rates, self._answers.values)
 
     def _plan_changes(self, session: Session) -> None:
         """Compute the changes to the known members, and the categories to create."""
@@ -311,7 +330,7 @@ class MemberImporter:
             activity_questions=activity_questions,
             activity_names=tuple(self.prices.activities.names),
             season=season,
-            value_questions=(*self.parsed.deciding.list_unknown_values(), *payment_questions),
+            value_questions=(*self.parsed.deciding.list_unknown_values(), *self._partner_questions, *payment_questions),
             proposals=tuple(sorted(proposals, key=lambda proposal: proposal.line)),
             new_fields=tuple(map(format_new_field, self._changes.new_fields)),
             undecided_count=len(self.matched.list_undecided_lines()),
@@ -387,15 +406,18 @@ class MemberImporter:
 
     def _list_names_without_amount(self, roles: Mapping[int, ColumnRole], stated: Decimal) -> list[str]:
         """List the members whose amount due is empty, if the other amounts add up to the ``stated`` total."""
-        columns = [position for position, role in roles.items() if role is ColumnRole.AMOUNT_DUE]
-        columns = columns or [position for position, role in roles.items() if role in PRICE_ROLES]
-        if len(columns) != 1:
+        column = _find_due_column(roles)
+        if column is None:
             return []
 
-        cells = {index: self._lines.get_cells(index)[columns[0]] for index in self._refs}
+        cells = {index: self._lines.get_cells(index)[column] for index in self._refs}
         if sum(sum_cell(cell) or 0 for cell in cells.values()) != stated:
             return []
-        return [self._drafts[index].name for index, cell in cells.items() if not cell]
+
+        priced_refs = {self._refs[index] for index, cell in cells.items() if cell}
+        if self._links:
+            priced_refs.update(*map(self._links.families.list_rate_sharers, priced_refs))
+        return [self._drafts[index].name for index, ref in self._refs.items() if ref not in priced_refs]
 
     def write(self, unit: WriteUnit) -> None:
         """Save the persons and families, then the dues and payments.

@@ -301,7 +301,10 @@ class LinePriceReader:
             is_partial = ColumnRole.AMOUNT_DUE not in self._mapping.roles.values() and self._has_price_columns
             total = None if is_partial else dues.read_price(cells)
             family = relatives.get(ref) if relatives else frozenset((ref,))
-            proposals.add_line(cells, rate, total, self.line_activities.get(index, ()), family)
+            couple = self._drafts[index].couple if self._drafts[index].is_second else None
+            repeats_amounts = couple is not None and couple.own_columns.isdisjoint(self._mapping.roles)
+            line_activities = self.line_activities.get(index, ())
+            proposals.add_line(cells, rate, total, line_activities, family, repeats_amounts=repeats_amounts)
         rates, activities = proposals.complete(rates, activities)
 
         rate_header, activity_header = get_price_headers()

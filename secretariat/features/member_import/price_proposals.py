@@ -1,10 +1,12 @@
 """Propose, from the amounts of a list, the prices of the rates and activities that it brings."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from secretariat.core.text_normalization import normalize
 from secretariat.features.member_import.amount_cells import is_blank, split_priced_name, sum_cell
 from secretariat.features.member_import.club_columns import ColumnRole
 from secretariat.features.member_import.money_titles import is_fee_title
@@ -13,6 +15,7 @@ from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import RateQuestion
 
 _MIN_SECTION_SHARE = 0.7  # of the lines that must have the usual price of their section
+_HOUSEHOLD_NAME = re.compile(r"\b(couple|duo|famil|foyer|household)")
 
 
 def find_section_prices(lines: Iterable[tuple[str, Decimal | None]]) -> dict[str, Decimal]:
@@ -62,6 +65,7 @@ class PriceProposals:
         self._lines: list[PricedLine] = []
         self._discounted_lines: list[PricedLine] = []
         self._has_fee: dict[tuple[str, frozenset[int]], list[bool]] = defaultdict(list)  # by rate and family
+        self._has_amount: dict[tuple[str, frozenset[int]], list[bool]] = defaultdict(list)
 
     def add_line(
         self,
@@ -70,10 +74,13 @@ class PriceProposals:
         total: Decimal | None,
         activities: Sequence[tuple[int, str]],
         family: frozenset[int],
+        *,
+        repeats_amounts: bool,
     ) -> None:
         """Note a member's line, with the name of her rate and her amount due if the list gives one.
 
         ``activities`` are (column, name) pairs. ``family`` holds her reference and those of her relatives.
+        ``repeats_amounts`` is for the second person of a line that has one amount for both.
         """
         rate_key = _build_rate_item(rate)
         self._rate_items.add(rate_key)
@@ -104,6 +111,8 @@ class PriceProposals:
             amounts[role] += abs(amount or Decimal(0))
 
         self._has_fee[rate_key, family].append(bool(amounts[ColumnRole.FEE]))
+        has_amount = bool(total or amounts[ColumnRole.PRICE] or amounts[ColumnRole.FEE])
+        self._has_amount[rate_key, family].append(has_amount and not repeats_amounts)
 
         # What has no column of its own is the price of the remaining items.
         rest = amounts[ColumnRole.PRICE]
@@ -137,7 +146,7 @@ class PriceProposals:
                 question,
                 proposed_amount=written_price or inferred,
                 has_varying_price=item in unproven,
-                is_per_household=self._is_per_household(item),
+                is_per_household=self._has_one_fee_per_family(item) or self._is_shared(question.name, item),
             )
 
         return (
@@ -145,7 +154,17 @@ class PriceProposals:
             tuple(propose(question, _build_activity_item(question.name)) for question in activities),
         )
 
-    def _is_per_household(self, rate_key: str) -> bool:
+    def _has_one_fee_per_family(self, rate_key: str) -> bool:
         """Return whether several families, and most of them, have the fee on only one of their lines."""
         counts = [sum(fees) for (key, _family), fees in self._has_fee.items() if key == rate_key and len(fees) > 1]
         return counts.count(1) > max(len(counts) / 2, 1)
+
+    def _is_shared(self, name: str, rate_key: str) -> bool:
+        """Return whether a rate has a name such as « Couple », and about one amount for two lines or more."""
+        if not _HOUSEHOLD_NAME.search(normalize(name)):
+            return False
+
+        families = [lines for (key, _family), lines in self._has_amount.items() if key == rate_key]
+        counts = [sum(lines) for lines in families]
+        blank_count = sum(lines.count(False) for lines in families)
+        return blank_count > sum(counts) / 2 and counts.count(1) > sum(count > 1 for count in counts)

@@ -65,12 +65,21 @@ class PlannedFamilies:
             guessed.join(set(refs).difference(settled[1:]))
         return [group for group in guessed.list_groups() if not group.isdisjoint(self._drafts)]
 
+    def join(self, refs: Sequence[int]) -> None:
+        """Make one family of some persons, as the user asks once the others are guessed."""
+        self.accepted.join(refs)
+        self._probable.join(refs)
+
+    def get_household_rate(self, ref: int) -> str:
+        """Return the key of a person's rate if it is owed once by a household, else an empty string."""
+        return self._persons[ref].household_rate if ref in self._persons else ""
+
     def list_rate_sharers(self, ref: int) -> frozenset[int]:
         """Return the persons who owe one household rate together with a person, that person included.
 
         A family that the user keeps apart counts, so that a payment written on two lines is never doubled.
         """
-        rate = self._persons[ref].household_rate if ref in self._persons else ""
+        rate = self.get_household_rate(ref)
         if not rate:
             return frozenset((ref,))
 
