@@ -18,7 +18,8 @@ from secretariat.features.association.queries import load_currency, load_first_u
 from secretariat.features.bank.queries.conditions import build_unmatched_filter, is_unmatched
 from secretariat.features.bank.rules.matchers.scores import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import BankMovement
-from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, OrderItem
+from secretariat.features.dues.models import OrderItem
+from secretariat.features.dues.queries.payments import is_undated_by_list
 from secretariat.features.ledger.bank_dates import bring_forward
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Account, Transaction
@@ -62,14 +63,12 @@ def _load_card_payments(session: Session, line: BankMovement) -> Sequence[Transa
     if line.booked_on < first_on:
         return []
 
-    operation = Transaction.operation
-    is_undated = operation.startswith(LIST_OPERATION_PREFIX) & ~operation.endswith(DATED_OPERATION_SUFFIX)
     query = select(Transaction).where(
         Transaction.account_id.in_((line.account_id, load_default_account_id(session))),
         Transaction.method == PaymentMethod.CARD,
         Transaction.amount > ZERO,
         Transaction.booked_on >= first_on,
-        (Transaction.booked_on <= line.booked_on) | is_undated,
+        (Transaction.booked_on <= line.booked_on) | is_undated_by_list(),
         Transaction.cancelled_on.is_(None),
         ~Transaction.is_cleared,
         is_unmatched(),

@@ -49,6 +49,7 @@ class ClosingIssueKind(enum.StrEnum):
     UNSEEN_CHEQUES = "unseen_cheques"  # old cheques are not matched
     NEGATIVE_CASH = "negative_cash"
     NEGATIVE_ONLINE = "negative_online"
+    OVERDUE_CHEQUES = "overdue_cheques"  # held cheques should have been deposited
     MARKS = "marks"  # dues were settled before the import, and have no payment
     UNINVOICED = "uninvoiced"  # some income of a taxed category has no invoice
     CHEQUES = "cheques"  # cheques await their deposit

@@ -132,18 +132,31 @@ def format_closing_issue(issue: ClosingIssue, currency: str) -> tuple[str, str]:
             names = format_shortened_names(issue.debtors, _MAX_DEBTORS)
             detail = _("{names}: {amount}, counted with tax. Tell your accountant.", names=names, amount=amount)
             return title, detail
-        case ClosingIssueKind.CHEQUES:
-            title = ngettext("{count} cheque not deposited", "{count} cheques not deposited", count)
-            return title, _("{amount}, counted as cheques to deposit", amount=amount)
-        case ClosingIssueKind.KEPT:
-            title = ngettext("{count} deferred cheque", "{count} deferred cheques", count)
-            return title, _("{amount}, counted once deposited", amount=amount)
+        case ClosingIssueKind.OVERDUE_CHEQUES | ClosingIssueKind.CHEQUES | ClosingIssueKind.KEPT:
+            return _format_undeposited_cheques(issue.lack, count, amount)
         case ClosingIssueKind.CREDITS:
             title = ngettext("{count} payment from an unknown payer", "{count} payments from unknown payers", count)
             return title, _("{amount}, not counted as income", amount=amount)
         case ClosingIssueKind.LEFT:
             title = ngettext("{count} due owed by a former member", "{count} dues owed by former members", count)
             return title, _("{amount}, still counted as owed", amount=amount)
+
+
+def _format_undeposited_cheques(kind: ClosingIssueKind, count: int, amount: str) -> tuple[str, str]:
+    match kind:
+        case ClosingIssueKind.OVERDUE_CHEQUES:
+            title = ngettext(
+                "{count} deferred cheque is past its deposit date",
+                "{count} deferred cheques are past their deposit date",
+                count,
+            )
+            return title, _("{amount}, not counted yet. Record the deposit with its real date.", amount=amount)
+        case ClosingIssueKind.CHEQUES:
+            title = ngettext("{count} cheque not deposited", "{count} cheques not deposited", count)
+            return title, _("{amount}, counted as cheques to deposit", amount=amount)
+        case _:
+            title = ngettext("{count} deferred cheque", "{count} deferred cheques", count)
+            return title, _("{amount}, counted once deposited", amount=amount)
 
 
 def _format_received_and_spent(issue: ClosingIssue, currency: str) -> str:

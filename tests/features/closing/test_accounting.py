@@ -480,6 +480,25 @@ def test_closing_issues_are_listed_until_they_are_resolved(app: Application, clo
     assert ClosingIssueKind.CHEQUES not in lacking(app)
 
 
+def test_deferred_cheque_whose_date_has_passed_puts_the_balances_in_doubt(app: Application, clock: FixedClock) -> None:
+    members = prepare_with_dues(app)
+    held = pay(app, members["Nacelle"], 100, method=PaymentMethod.CHEQUE, deposit_from=YEAR.last_on)
+    pay(app, members["Nacelle"], 200, method=PaymentMethod.CHEQUE, deposit_from=JANUARY)
+
+    def list_doubts() -> list[str]:
+        return [warning for warning in app.closing.balance_warnings(YEAR) if "différé" in warning]
+
+    assert list_doubts() == []
+
+    set_clock_date(clock, JANUARY)
+    (doubt,) = list_doubts()
+    assert "100" in doubt
+    assert lacking(app)[ClosingIssueKind.KEPT] == (1, 200)
+
+    app.dues.create_deposit_slip((held,))
+    assert list_doubts() == []
+
+
 def test_the_ledger_is_compared_with_the_balance_of_the_statement(app: Application) -> None:
     members = prepare_with_dues(app)
     bank = open_account(app, "Banque", AccountKind.BANK, 8000)

@@ -72,6 +72,7 @@ def _get_remedy(issue: ClosingIssue) -> _Remedy:
         ClosingIssueKind.UNSEEN_CHEQUES: _Remedy("alert", see, BankLinesRoute()),
         ClosingIssueKind.NEGATIVE_CASH: _Remedy("alert", see, TransactionsRoute()),
         ClosingIssueKind.NEGATIVE_ONLINE: _Remedy("alert", see, TransactionsRoute()),
+        ClosingIssueKind.OVERDUE_CHEQUES: _Remedy("cheque", _("Deposit"), NewDepositSlipRoute()),
         ClosingIssueKind.MARKS: _Remedy("euro", see, DuesRoute()),
         ClosingIssueKind.UNINVOICED: _Remedy("file", see, InvoiceReceivablesRoute(issue.receivable_ids)),
         ClosingIssueKind.CHEQUES: _Remedy("cheque", _("Deposit"), NewDepositSlipRoute()),

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import (
@@ -23,6 +23,7 @@ from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries import load_unpaid_dues
 from secretariat.features.dues.queries.deposits import is_awaiting_deposit
 from secretariat.features.dues.queries.marked_dues import load_marks
+from secretariat.features.dues.queries.payments import is_undated_by_list
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.queries.accounts import (
     iter_daily_movements,
@@ -33,7 +34,7 @@ from secretariat.features.ledger.queries.allocations import UNKNOWN_PAYER_ID, lo
 from secretariat.features.ledger.queries.conditions import is_held
 from secretariat.features.ledger.rows.book import AccountRow, TransactionFilter
 from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, AccountKind
-from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 
 
 def find_closing_issues(session: Session, accounts: PeriodAccounts) -> tuple[ClosingIssue, ...]:
@@ -44,11 +45,18 @@ def find_closing_issues(session: Session, accounts: PeriodAccounts) -> tuple[Clo
 def find_balance_issues(session: Session, span: AccountingPeriod, today: date) -> tuple[ClosingIssue, ...]:
     """Return the reasons to doubt the balances of a period, most serious first."""
     issues = list(_iter_account_issues(session, span))
+    overdue = select(Payment.amount).where(is_held(), _is_overdue(span, today))
+    issues += summarise_amounts(ClosingIssueKind.OVERDUE_CHEQUES, session.scalars(overdue).all())
     issues += _find_marked_dues(session, span)
     issues += iter_uninvoiced_issues(session, span)
     for find_issues in BALANCE_CHECKS.enabled(load_enabled_features(session)):
         issues += find_issues(session, span, today)
     return tuple(sorted(issues, key=_get_rank))
+
+
+def _is_overdue(span: AccountingPeriod, today: date) -> ColumnElement[bool]:
+    """Build the SQL condition that a cheque was to be deposited before today, and by the end of a period."""
+    return is_awaiting_deposit(min(span.last_on, today - DAY))
 
 
 def _get_rank(issue: ClosingIssue) -> int:
@@ -84,6 +92,7 @@ def _iter_payment_issues(session: Session, accounts: PeriodAccounts) -> Iterator
     yield from summarise_amounts(ClosingIssueKind.CHEQUES, session.scalars(waiting).all())
 
     held = select(Payment.amount).where(is_held(), Payment.paid_on <= last_on)
+    held = held.where(~_is_overdue(accounts.span, accounts.today))
     yield from summarise_amounts(ClosingIssueKind.KEPT, session.scalars(held).all())
 
     unknown_credits = load_credits(session).get(UNKNOWN_PAYER_ID, ())
@@ -101,6 +110,12 @@ def _iter_account_issues(session: Session, span: AccountingPeriod) -> Iterator[C
     for account_id, day, amount in iter_daily_movements(session):
         if span.contains(day):
             movements[account_id][day] += amount
+
+    # Money that a list did not date bears the day of its import, but may have come at any time before.
+    for account_id, day, amount in iter_daily_movements(session, is_undated_by_list()):
+        if span.contains(day):
+            movements[account_id][day] -= amount
+            movements[account_id][span.first_on] += amount
 
     openings = load_account_balances(session, span.day_before, span.last_on)
     for account in load_account_rows(session):

@@ -10,12 +10,16 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Campaign, Due
+from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import is_due_active, select_payments_of_dues
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.family_reductions import load_family_reductions
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.payments import load_attested_payment_rows, load_replaced_payments
+from secretariat.features.dues.queries.payments import (
+    is_undated_by_list,
+    load_attested_payment_rows,
+    load_replaced_payments,
+)
 from secretariat.features.dues.queries.share_names import load_named_shares
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.payments import RefundRow
@@ -88,9 +92,7 @@ def _load_payments(
     rows = {row.id: row for row in load_attested_payment_rows(session, {payment_id for payment_id, _due_id in amounts})}
 
     payment_ids = select(Payment.id).where(Payment.id.in_(select_payments_of_dues(condition)))
-    is_from_list = Payment.operation.startswith(LIST_OPERATION_PREFIX)
-    is_dated = Payment.operation.endswith(DATED_OPERATION_SUFFIX)
-    undated_ids = set(session.scalars(payment_ids.where(is_from_list & ~is_dated)))
+    undated_ids = set(session.scalars(payment_ids.where(is_undated_by_list())))
     undated_ids |= {id_ for id_, original in load_replaced_payments(session).items() if original.id in undated_ids}
 
     of_organisations = payment_ids.join(Party, Party.id == Payment.party_id).where(Party.kind == PartyKind.ORGANISATION)

@@ -9,7 +9,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from sqlalchemy import Select, String, cast, func, select
+from sqlalchemy import ColumnElement, Select, String, cast, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
@@ -18,7 +18,12 @@ from secretariat.core.money import Currency
 from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.models import REPLACEMENT_OPERATION_PREFIX, Campaign
+from secretariat.features.dues.models import (
+    DATED_OPERATION_SUFFIX,
+    LIST_OPERATION_PREFIX,
+    REPLACEMENT_OPERATION_PREFIX,
+    Campaign,
+)
 from secretariat.features.dues.rows.payments import PaymentPart, PaymentRow, RefundRow
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.models import (
@@ -175,6 +180,12 @@ def load_attested_payment_rows(session: Session, ids: Collection[int]) -> list[P
     """Load payments for a receipt or a certificate, latest first, each dated on the day when it was received."""
     rows = [replace(row, paid_on=row.received_on) for row in load_payment_rows(session, ids=ids)]
     return sorted(rows, key=lambda row: (row.paid_on, row.id), reverse=True)
+
+
+def is_undated_by_list() -> ColumnElement[bool]:
+    """Build the SQL condition that a transaction was imported from a list that gave it no date."""
+    operation = Transaction.operation
+    return operation.startswith(LIST_OPERATION_PREFIX) & ~operation.endswith(DATED_OPERATION_SUFFIX)
 
 
 def load_replaced_payments(session: Session) -> dict[int, Payment]:
