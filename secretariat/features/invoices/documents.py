@@ -199,7 +199,11 @@ class InvoiceLetters(LetterCorrespondence):
         sign = -1 if invoice.is_credit_note else 1
         is_taxed = bool(invoice.taxation.rate)
 
-        rows = [(text, "1", self._format_money(sign * amount)) for text, amount in invoice.lines]
+        # Where columns are close, as in an e-mail, a bare quantity reads as the thousands of the amount.
+        rows = [
+            (text, "1\N{NO-BREAK SPACE}\N{MULTIPLICATION SIGN}", self._format_money(sign * amount))
+            for text, amount in invoice.lines
+        ]
         if is_taxed:
             rows.append((_("Total before tax"), "", self._format_money(sign * invoice.net)))
         rows.append((_(invoice.taxation.label), "", self._format_money(sign * invoice.tax) if is_taxed else ""))

@@ -20,6 +20,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.correspondence import LETTER_KEY
 from secretariat.features.members.models import Party
 from tests.helpers.due_amounts import set_due_amount
+from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
@@ -58,6 +59,12 @@ def read_xml_values(pdf: bytes, *paths: str) -> list[str]:
     data = read_embedded_xml(pdf)
     assert data is not None
     return [element.text or "" for path in paths for element in data.findall(".//{*}" + path.replace("/", "/{*}"))]
+
+
+def test_quantity_cannot_be_read_as_the_thousands_of_the_amount(app: Application, members: dict[str, int]) -> None:
+    set_due_amount(app, due_of(app, members["Écume"]), 240, "jeune entreprise")
+    (pdf,) = build_invoice_pdfs(app, *issue(app, members["Écume"], taxation=Taxation.VAT))
+    assert "1 \N{MULTIPLICATION SIGN} 200,00" in " ".join(extract_pdf_text(pdf).split())
 
 
 def test_the_xml_has_the_figures_and_names_of_the_day_of_issue(app: Application, members: dict[str, int]) -> None:
