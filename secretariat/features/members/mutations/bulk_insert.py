@@ -171,7 +171,7 @@ def _insert_member_details(
     _insert_discounts(unit, member_ids, columns["discount"])
 
     if any(columns["contacts"]):
-        _insert_contacts(unit, member_ids, columns, persons)
+        _insert_contacts(unit, member_ids, columns, persons, today)
     _insert_child_rows(unit, Consent, member_ids, columns["consents"])
     if any(columns["former_names"]):
         pairs = zip(member_ids, columns["former_names"], strict=True)
@@ -330,7 +330,7 @@ def _insert_domains(unit: WriteUnit, member_ids: Sequence[int], domains: Sequenc
 
 
 def _insert_contacts(
-    unit: WriteUnit, member_ids: Sequence[int], columns: Columns, persons: ContactPersonResolver
+    unit: WriteUnit, member_ids: Sequence[int], columns: Columns, persons: ContactPersonResolver, today: date
 ) -> None:
     contacts: list[Row] = []
     roles: list[tuple[int, Row]] = []  # each with the index of its contact, which has no id yet
@@ -343,7 +343,8 @@ def _insert_contacts(
             )
 
         for position, contact in enumerate(member_contacts):
-            since = contact.since or joined_on  # not today: the import date is not the contact's start date
+            # The day of entry is not a contact's start, but a future member is written to before it joins.
+            since = contact.since or (joined_on and min(joined_on, today))
             roles += [(len(contacts), {"role": role, "since": since}) for role in contact.roles]
             contacts.append(build_contact_values(id_, persons.get_person_id(contact), contact, position, since))
 
