@@ -19,7 +19,7 @@ from secretariat.features.association.queries import load_currency, load_first_u
 from secretariat.features.association.rules import compute_membership_period
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
-from secretariat.features.dues.models import Campaign, Enrolment, Scale
+from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.season_list import refresh_season_list
 from secretariat.features.dues.queries.season_periods import load_period
 from secretariat.features.dues.rows.campaigns import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
@@ -29,6 +29,7 @@ from secretariat.features.dues.rules.season_change import is_ending
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM, DuesOrigin, Prorata, format_year_label
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolling import enrol
+from secretariat.features.ledger.queries.invoices import load_invoiced_receivable_ids
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES
 
@@ -142,6 +143,7 @@ class CampaignActions(BaseService):
                 _check_somebody_called(enrol(unit, terms, progress=progress))
             else:
                 _mark_called(unit, campaign, command)
+                _extend_time_to_pay(unit, campaign, terms.today)
                 enrol(unit, terms, progress=progress)
             return campaign.id
 
@@ -217,6 +219,16 @@ def _mark_called(unit: WriteUnit, campaign: Campaign, command: CallDues) -> None
     # The call asks them too, so they stay enrolled even if their payment turns out to be a mistake.
     for enrolment in load_records_by(unit.session, Enrolment.year, campaign.year):
         enrolment.is_from_payment = False
+
+
+def _extend_time_to_pay(unit: WriteUnit, campaign: Campaign, today: date) -> None:
+    """Give the call's later due date to the dues entered before it, unless they are late, invoiced or locked."""
+    open_on = load_first_unlocked_date(unit.session)
+    dues = load_records_by(unit.session, Due.campaign_id, campaign.id)
+    invoiced_ids = load_invoiced_receivable_ids(unit.session, [due.id for due in dues])
+    for due in dues:
+        if today <= due.due_on < campaign.due_on and due.called_on >= open_on and due.id not in invoiced_ids:
+            due.due_on = campaign.due_on
 
 
 def _build_already_called_error(campaign: CampaignRow) -> YearAlreadyCalledError:
