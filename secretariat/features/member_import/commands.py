@@ -60,6 +60,13 @@ class MemberImportSource(Struct, frozen=True, kw_only=True):
     def is_activity(self, name: str) -> bool:
         return build_rate_key(name) in map(build_rate_key, self.activity_names)
 
+    def _detect_enrolments(self, mapping: MemberColumnMapping) -> MemberColumnMapping:
+        """Return the mapping as a season's enrolments if a list without sums gives rates or activities."""
+        has_choices = "category" in mapping.keys or ColumnRole.ACTIVITIES in mapping.roles.values()
+        if has_choices and mapping.kind is ListKind.CONTACTS and not is_own_export(self.table.headers):
+            return replace(mapping, kind=ListKind.ENROLMENTS)
+        return mapping
+
     def detect_mapping(self) -> MemberColumnMapping:
         """Detect the field of each column, as suits the association's kind of members."""
         rate_names = self.rate_names if self.has_own_rates else ()
@@ -87,16 +94,15 @@ class MemberImportSource(Struct, frozen=True, kw_only=True):
         detector = DuesColumnDetector(self.table, mapping, rate_names, self.activity_names)
         lists_persons = self.member_kind.has_persons and "name" not in mapping.keys
         if not lists_persons or "ordered_on" in mapping.keys or "order" in orders.positions:
-            return detector.detect_money(self.custom_fields, self.this_year)
+            mapping = detector.detect_money(self.custom_fields, self.this_year)
+            return mapping if lists_persons else self._detect_enrolments(mapping)
 
         mapping = detector.detect(self.custom_fields, self.this_year)
         if self.sheet_column is not None and not names_classes:
             # Sheets may also be days or towns, so the user says whether they are classes.
             candidates = {**mapping.activity_candidates, self.sheet_column: ColumnRole.ACTIVITIES}
             mapping = replace(mapping.with_column(self.sheet_column, KEPT_AS_EXTRA), activity_candidates=candidates)
-        has_choices = "category" in mapping.keys or ColumnRole.ACTIVITIES in mapping.roles.values()
-        if has_choices and mapping.kind is ListKind.CONTACTS and not is_own_export(self.table.headers):
-            mapping = replace(mapping, kind=ListKind.ENROLMENTS)
+        mapping = self._detect_enrolments(mapping)
         if self.has_payment_sheet:
             # A « Payé » of the list itself is the total of these payments, not more money.
             totals = {

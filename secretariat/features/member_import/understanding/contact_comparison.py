@@ -114,6 +114,43 @@ def _format_contact_label(key: str, name: str) -> str:
     return _("{field} of {name}", field=title, name=name)
 
 
+def _find_accountant(change: MemberImportUpdate) -> ContactRow | None:
+    """Return the stored contact who receives the invoices, unless the line takes that role from her."""
+    roles = {row.id: edits["roles"] for row, edits in change.contacts if "roles" in edits}
+    people = change.member.contacts
+    return next((row for row in people if ContactRoleKind.INVOICING in roles.get(row.id, row.roles)), None)
+
+
+def _replace_accountant(change: MemberImportUpdate, contacts: Sequence[NewContact]) -> None:
+    """Take the invoices from a contact who is not among a line's ``contacts``, if it names somebody else for them.
+
+    As for the representative, that takes the user's word, or a season's list and somebody whom an earlier list named.
+    """
+    before = _find_accountant(change)
+    after = next((contact for contact in contacts if ContactRoleKind.INVOICING in contact.roles), None)
+    if before is None or after is None or change.keeps_stored_values or ContactRoleKind.REPRESENTATIVE in before.roles:
+        return
+
+    for contact in contacts:
+        has_her_address = bool(contact.email) and contact.email.lower() == before.email.lower()
+        is_same_mailbox = has_her_address and name_key(contact.first_name) in ("", name_key(before.first_name))
+        if is_same_mailbox or _find_contact(contact, (before,)) or _find_renamed_contact(change, contact) is before:
+            return
+
+    was_removed = change.was_imported(after.name)
+    if row := _find_contact(after, change.member.contacts):
+        was_removed = ContactRoleKind.INVOICING not in row.roles
+        was_removed &= change.was_imported(after.name, "roles", after.roles)
+    if was_removed or not (change.prefers_file or (change.lists_enrolments and change.was_imported(before.name))):
+        change.is_held = True
+        return
+
+    roles = tuple(role for role in before.roles if role is not ContactRoleKind.INVOICING)
+    change.contacts.append((before, {"roles": roles}))
+    label = _(ROLE_LABELS[ContactRoleKind.INVOICING])
+    change.differences.append(Difference(label=label, before=before.name, after=after.name))
+
+
 def _compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles: bool) -> None:
     """Add a new contact, or the edits to an existing one, to ``change``. Removed contacts are not re-added."""
     people = change.member.contacts
@@ -127,7 +164,7 @@ def _compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles
     if row is None and is_billing and contact.email and not contact.first_name:  # an address without its reader
         row = next((person for person in people if person.email.lower() == contact.email.lower()), None)
 
-    holder = next((person for person in people if ContactRoleKind.INVOICING in person.roles), None)
+    holder = _find_accountant(change)
     if is_billing and not with_roles and holder and holder is not row:
         change.warnings.append(_("{name} still receives the invoices. Check the member’s record.", name=holder.name))
     if row is None:
@@ -289,6 +326,7 @@ def compare_contacts(change: MemberImportUpdate, contacts: Sequence[NewContact],
             )
         )
 
+    _replace_accountant(change, contacts)
     successor = None if with_roles else _find_successor(change, contacts)
     for contact in contacts:
         if contact is successor:

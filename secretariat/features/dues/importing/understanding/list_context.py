@@ -81,8 +81,9 @@ class ListImportContext:
         """Return by starting year the labels of this season and the next, if the next is open or near; else nothing."""
         following = self.find_season(self.known.running.year + 1)
 
-        # Where dues are called, a list without dues has nothing to do with a season that is not prepared yet.
-        may_enrol = self.is_club or self.dues_columns.groups or self.amount_column is not None
+        # Once this season's dues are called, even a list without sums would charge its newcomers for it.
+        is_called = self.known.running.year in self.known.campaigns
+        may_enrol = self.is_club or is_called or self.dues_columns.groups or self.amount_column is not None
         is_near = may_enrol and following.starts_on <= add_months(self.today, _RENEWAL_MONTHS)
         if is_near or self.known.is_next_season_open:
             return {season.year: season.label for season in (self.known.running, following)}

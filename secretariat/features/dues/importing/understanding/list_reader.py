@@ -245,7 +245,10 @@ class DuesListReader:
         elif is_season_named or self._is_for_running_season():
             asked_refs = self._list_renewing_refs()
 
-        requests_dues = is_season_named and not self.orders
+        # The call may still bring a new scale, so a list without sums leaves a coming season's dues to it.
+        has_sums = bool(priced_refs) or self._lists_payments
+        awaits_call = self.context.today < self.season_starts_on and not (self.context.is_club or has_sums)
+        requests_dues = is_season_named and not (self.orders or awaits_call)
         if priced_refs and not requests_dues and self._may_precede_call:
             requests_dues = self._are_amounts_for_running_season()
             self._has_undated_amounts = not requests_dues and enrolments.season.terms.last_day_to_pay is None
