@@ -237,7 +237,7 @@ def _iter_worksheet_texts(data: bytes) -> Iterator[str]:
 
     if data.startswith(ZIP_SIGNATURES):
         detect_zip_workbook_format(data)  # rejects ZIP bombs
-    for name in read_workbook(data).names:
+    for name in read_workbook(data, with_hidden_rows=True).names:
         rows = read_workbook(data, name, with_hidden_rows=True).rows
         yield "\n".join(" ; ".join(filter(None, row.cells)) for row in rows)
 

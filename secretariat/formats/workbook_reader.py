@@ -97,7 +97,7 @@ def read_workbook(
     """Read one worksheet. Without ``worksheet``, ``choose_worksheet`` decides.
 
     Messages about skipped content are appended to ``warnings``. Raises ``UnreadableFileError`` if the workbook is
-    locked or damaged, or has no such sheet.
+    locked or damaged, or has no such sheet, or if a line is partly struck out. ``with_hidden_rows`` reads every row.
     """
     from python_calamine import CalamineError, CalamineWorkbook, PasswordError, SheetVisibleEnum
 
@@ -152,10 +152,45 @@ def _read_rows(
         marks = read_xls_metadata(data, workbook.sheet_names.index(name))
     rows = _correct_cells(rows, worksheet, marks)
 
-    visible = [row for row in rows if with_hidden_rows or row.line not in marks.hidden]
+    if with_hidden_rows:
+        return rows
+
+    visible = [row for row in rows if row.line not in marks.hidden]
+    struck_lines = _find_struck_lines(visible, worksheet, marks)
+    kept = [row for row in visible if row.line not in struck_lines]
     if warnings is not None:
-        warnings += _list_warnings(visible, len(rows) - len(visible), marks)
-    return visible
+        warnings += _list_warnings(kept, len(rows) - len(visible), struck_lines, marks)
+    return kept
+
+
+def _find_struck_lines(rows: list[Row], worksheet: CalamineSheet, marks: WorksheetMetadata) -> set[int]:
+    """Find the lines whose filled cells are all struck out.
+
+    Raises ``UnreadableFileError`` if a line is only partly so, which may cancel a person, a sum or an old address.
+    """
+    _top, left = worksheet.start or (0, 0)
+    marked_lines = {line for line, _column in marks.struck | marks.partly_struck}
+    struck_lines = set()
+    doubtful_lines = []
+    for row in (row for row in rows if row.line in marked_lines):
+        filled = {(row.line, column) for column, cell in enumerate(row.cells, left) if cell}
+        if filled <= marks.struck:
+            struck_lines.add(row.line)
+        elif filled & marks.struck or filled & marks.partly_struck:
+            doubtful_lines.append(row.line)
+
+    if doubtful_lines:
+        message = N_(
+            "In the sheet “{sheet}”, these lines are partly struck out: {struck_lines}. Delete the struck text, or "
+            "strike out the whole line to leave it out."
+        )
+        raise UnreadableFileError(message, sheet=worksheet.name, struck_lines=_format_lines(doubtful_lines))
+    return struck_lines
+
+
+def _format_lines(lines: Sequence[int]) -> str:
+    named = ", ".join(map(str, lines[:_MAX_LISTED_LINES]))
+    return f"{named}…" if len(lines) > _MAX_LISTED_LINES else named
 
 
 def _correct_cells(rows: list[Row], worksheet: CalamineSheet, marks: WorksheetMetadata) -> list[Row]:
@@ -185,7 +220,9 @@ def _correct_cells(rows: list[Row], worksheet: CalamineSheet, marks: WorksheetMe
     return [Row(line, tuple(values)) for line, values in cells.items() if any(values)]
 
 
-def _list_warnings(visible: list[Row], hidden_count: int, marks: WorksheetMetadata) -> list[str]:
+def _list_warnings(
+    visible: list[Row], hidden_count: int, struck_lines: set[int], marks: WorksheetMetadata
+) -> list[str]:
     """List what a sheet holds that is not imported."""
     warnings = []
     if hidden_count:
@@ -196,14 +233,13 @@ def _list_warnings(visible: list[Row], hidden_count: int, marks: WorksheetMetada
                 hidden_count,
             )
         )
+    if struck_lines:
+        warnings.append(_("Struck-out lines are not imported: {lines}.", lines=_format_lines(sorted(struck_lines))))
     if marks.uncalculated:
         warnings.append(_("Some formulas have no value: open the workbook in your spreadsheet program, then save it."))
 
     if lines := _find_highlighted_lines(visible, marks.highlights):
-        named = ", ".join(map(str, lines[:_MAX_LISTED_LINES]))
-        if len(lines) > _MAX_LISTED_LINES:
-            named += "…"
-        warnings.append(_("Colours and strikethrough are ignored. Check lines {lines}.", lines=named))
+        warnings.append(_("Colours are ignored. Check lines {lines}.", lines=_format_lines(lines)))
     if marks.has_comments:
         warnings.append(_("Cell comments are not imported. Copy them into a column if you need them."))
     return warnings
@@ -214,7 +250,7 @@ def _find_highlighted_lines(rows: list[Row], highlights: Mapping[int, frozenset[
     below = rows[find_header_layout(rows).first_index :] if highlights else ()
     lines = [row.line for row in below if sum(map(bool, row.cells)) > 1]
     times = Counter(look for line in lines for look in highlights.get(line, ()))
-    rare = {look for look, count in times.items() if count * 5 < len(lines) * 2 or b"strike" in look}
+    rare = {look for look, count in times.items() if count * 5 < len(lines) * 2}
     return [line for line in lines if rare.intersection(highlights.get(line, ()))]
 
 

@@ -1,4 +1,4 @@
-"""Read a worksheet's hidden rows, uncalculated formulas, errors, percentages, colours and comments."""
+"""Read a worksheet's hidden rows, uncalculated formulas, errors, percentages, strikethrough, colours and comments."""
 
 from __future__ import annotations
 
@@ -32,7 +32,8 @@ _FORMAT_CODE = re.compile(rb'formatCode="(?P<code>[^"]*)"')
 _FORMAT_LITERAL = re.compile(rb"&quot;.*?&quot;|[\\_].")
 _STYLED = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})" s="(\d+)"[^>/]*>')
 # Excludes the colours of links and of ordinary text.
-_HIGHLIGHT = re.compile(rb'<strike ?/>|<(?:color|fgColor) (?!theme="(?:1|10)"|rgb="FF(?:000000|0000FF|0563C1)")[^>]*>')
+_HIGHLIGHT = re.compile(rb'<(?:color|fgColor) (?!theme="(?:1|10)"|rgb="FF(?:000000|0000FF|0563C1)")[^>]*>')
+_STRIKE = re.compile(rb'<strike(?: val="(?:1|true)")? ?/>')
 _FONT = re.compile(rb'fontId="(?P<index>\d{1,6})"')
 _FILL = re.compile(rb'fillId="(?P<index>\d{1,6})"')
 _ODS_TABLE = re.compile(rb'<table:table\b[^>]*\btable:name="([^"]*)"[^>]*>(.*?)</table:table>', re.DOTALL)
@@ -41,6 +42,11 @@ _ODS_CELL = re.compile(rb"<table:(?:covered-)?table-cell\b")
 _ODS_TEXT = re.compile(rb"<text:p>(?P<text>[^<]+)")
 _ODS_ERROR = b'value-type="error"'
 _ODS_PERCENTAGE = b'office:value-type="percentage"'
+_ODS_COLUMN = re.compile(rb"<table:table-column\s")
+_ODS_STYLE = re.compile(rb'<style:style\b[^>]*?\bstyle:name="([^"]*)"(.*?)(?=<style:style\b|</office:)', re.DOTALL)
+_ODS_STRIKE = re.compile(rb'style:text-line-through-style="(?P<line>[^"]*)"')
+_ODS_STYLE_NAME = re.compile(rb'(?:table:|text:|parent-)style-name="(?P<name>[^"]*)"')
+_ODS_DEFAULT_STYLE = re.compile(rb'default-cell-style-name="(?P<name>[^"]*)"')
 _REPEATED = re.compile(rb'number-(?:rows|columns)-repeated="(?P<count>\d+)"')
 _MAX_REPEATS = 100_000
 
@@ -49,13 +55,16 @@ class WorksheetMetadata(Struct, frozen=True, kw_only=True):
     """Hold ``hidden`` lines (from 1) and ``uncalculated`` formula cells as (line, column from 0).
 
     ``errors`` gives texts such as ``#REF!``, which the reader of values leaves empty, and ``percentages`` the cells
-    shown as such. ``highlights`` maps a line to the colours and strikethrough of its filled cells (not in ODS).
+    shown as such. ``struck`` cells are struck out, and ``partly_struck`` ones have such words. ``highlights`` maps a
+    line to the colours of its filled cells (only in XLSX).
     """
 
     hidden: frozenset[int] = frozenset()
     uncalculated: frozenset[tuple[int, int]] = frozenset()
     errors: Mapping[tuple[int, int], str] = msgspec.field(default_factory=dict)
     percentages: frozenset[tuple[int, int]] = frozenset()
+    struck: frozenset[tuple[int, int]] = frozenset()
+    partly_struck: frozenset[tuple[int, int]] = frozenset()
     highlights: Mapping[int, frozenset[bytes]] = msgspec.field(default_factory=dict)
     has_comments: bool = False
 
@@ -64,10 +73,10 @@ def read_worksheet_metadata(data: bytes, worksheet: str) -> WorksheetMetadata:
     """Read the hidden rows, highlights and other metadata of an XLSX or ODS sheet."""
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         if "content.xml" in archive.namelist():
-            return _read_ods_metadata(archive.read("content.xml"), worksheet)
-        path = _find_worksheet_path(archive, worksheet)
-        xml = archive.read(path) if path in archive.namelist() else b""
-        styles = archive.read("xl/styles.xml") if "xl/styles.xml" in archive.namelist() else b""
+            return _read_ods_metadata(archive.read("content.xml"), _read_part(archive, "styles.xml"), worksheet)
+        xml = _read_part(archive, _find_worksheet_path(archive, worksheet))
+        styles = _read_part(archive, "xl/styles.xml")
+        strings = _read_part(archive, "xl/sharedStrings.xml")
 
     hidden = map(int, _HIDDEN_ROW.findall(xml)) if b"hidden=" in xml else ()
     cells = _EMPTY_FORMULA.findall(xml) if re.search(rb"<(?:\w+:)?f\b", xml) else ()
@@ -77,9 +86,36 @@ def read_worksheet_metadata(data: bytes, worksheet: str) -> WorksheetMetadata:
         uncalculated=frozenset((int(row), parse_column_index(letters)) for letters, row in cells),
         errors={(int(row), parse_column_index(letters)): text.decode() for letters, row, text in errors},
         percentages=_find_percentages(xml, styles),
+        struck=_find_struck_cells(xml, styles),
+        partly_struck=_find_partly_struck_cells(xml, strings),
         highlights=_find_highlights(xml, styles),
         has_comments=b"legacyDrawing " in xml[-2_000:],
     )
+
+
+def _read_part(archive: zipfile.ZipFile, path: str) -> bytes:
+    return archive.read(path) if path in archive.namelist() else b""
+
+
+def _find_struck_cells(xml: bytes, styles: bytes) -> frozenset[tuple[int, int]]:
+    fonts = {b"%d" % index for index, font in enumerate(_list_style_elements(styles, b"font")) if _STRIKE.search(font)}
+    cell_formats = enumerate(_list_style_elements(styles, b"xf", b"cellXfs"))
+    indexes = [index for index, xf in cell_formats if fonts.intersection(_FONT.findall(xf))]
+    return _find_cells(xml, rb' s="(?:%b)"', indexes)
+
+
+def _find_partly_struck_cells(xml: bytes, strings: bytes) -> frozenset[tuple[int, int]]:
+    texts = re.split(rb"<si\b", strings)[1:] if b"<strike" in strings else ()
+    indexes = [index for index, text in enumerate(texts) if _STRIKE.search(text)]
+    return _find_cells(xml, rb'[^>]* t="s"><v>(?:%b)<', indexes)
+
+
+def _find_cells(xml: bytes, pattern: bytes, indexes: list[int]) -> frozenset[tuple[int, int]]:
+    """Find the cells whose reference is followed by ``pattern``, in which ``%b`` stands for any of ``indexes``."""
+    if not indexes:
+        return frozenset()
+    cells = re.findall(rb'<c r="([A-Z]{1,3})(\d+)"' + pattern % b"|".join(b"%d" % index for index in indexes), xml)
+    return frozenset((int(row), parse_column_index(letters)) for letters, row in cells)
 
 
 def _find_percentages(xml: bytes, styles: bytes) -> frozenset[tuple[int, int]]:
@@ -90,11 +126,8 @@ def _find_percentages(xml: bytes, styles: bytes) -> frozenset[tuple[int, int]]:
             format_ids.update(_NUMBER_FORMAT.findall(element))
 
     cell_formats = enumerate(_list_style_elements(styles, b"xf", b"cellXfs"))
-    indexes = [b"%d" % index for index, xf in cell_formats if format_ids.intersection(_NUMBER_FORMAT.findall(xf))]
-    if not indexes:
-        return frozenset()
-    cells = re.findall(rb'<c r="([A-Z]{1,3})(\d+)" s="(?:%b)"(?: t="n")?>' % b"|".join(indexes), xml)
-    return frozenset((int(row), parse_column_index(letters)) for letters, row in cells)
+    indexes = [index for index, xf in cell_formats if format_ids.intersection(_NUMBER_FORMAT.findall(xf))]
+    return _find_cells(xml, rb' s="(?:%b)"(?: t="n")?>', indexes)
 
 
 def _find_highlights(xml: bytes, styles: bytes) -> dict[int, frozenset[bytes]]:
@@ -118,7 +151,7 @@ def _find_highlights(xml: bytes, styles: bytes) -> dict[int, frozenset[bytes]]:
 
 
 def _list_highlights(styles: bytes, tag: bytes) -> list[bytes]:
-    """Return the colours and strikethrough of each font or each fill, in order."""
+    """Return the colours of each font or each fill, in order."""
     return [b"".join(_HIGHLIGHT.findall(element)) for element in _list_style_elements(styles, tag)]
 
 
@@ -167,11 +200,16 @@ def parse_column_index(letters: bytes) -> int:
     return number - 1
 
 
-def _read_ods_metadata(xml: bytes, worksheet: str) -> WorksheetMetadata:
+def _read_ods_metadata(xml: bytes, styles: bytes, worksheet: str) -> WorksheetMetadata:
+    struck_styles = _find_struck_ods_styles(styles + xml.partition(b"<office:body")[0])
+    table = b""
+    if struck_styles or any(sign in xml for sign in (b"table:visibility=", _ODS_ERROR, _ODS_PERCENTAGE)):
+        table = next((rows for name, rows in _ODS_TABLE.findall(xml) if unescape(name.decode()) == worksheet), b"")
+
     hidden: list[int] = []
     errors = {}
     percentages: set[tuple[int, int]] = set()
-    for lines, attributes, cells in _iter_ods_rows(xml, worksheet):
+    for lines, attributes, cells in _iter_ods_rows(table):
         if b'table:visibility="' in attributes and b'"visible"' not in attributes:
             hidden += lines
         if _ODS_ERROR not in cells and _ODS_PERCENTAGE not in cells:
@@ -182,20 +220,57 @@ def _read_ods_metadata(xml: bytes, worksheet: str) -> WorksheetMetadata:
             elif _ODS_PERCENTAGE in cell:
                 percentages.update(product(lines, columns))
 
+    struck, partly_struck = _find_struck_ods_cells(table if struck_styles else b"", struck_styles)
     return WorksheetMetadata(
         hidden=frozenset(hidden),
         errors=errors,
         percentages=frozenset(percentages),
+        struck=frozenset(struck),
+        partly_struck=frozenset(partly_struck),
         has_comments=b"<office:annotation" in xml,
     )
 
 
-def _iter_ods_rows(xml: bytes, worksheet: str) -> Iterator[tuple[range, bytes, bytes]]:
-    """Yield (lines, attributes, cells) for each row of a sheet; nothing if no row of the workbook is of interest."""
-    if not any(sign in xml for sign in (b"table:visibility=", _ODS_ERROR, _ODS_PERCENTAGE)):
-        return
+def _find_struck_ods_styles(xml: bytes) -> set[bytes]:
+    """Find the names of the styles that strike out, by themselves or through a parent that comes before them."""
+    names: set[bytes] = set()
+    for name, style in _ODS_STYLE.findall(xml):
+        strike = _ODS_STRIKE.search(style)
+        is_struck = strike["line"] != b"none" if strike else _get_ods_style_name(style) in names
+        if is_struck:
+            names.add(name)
+    return names
 
-    table = next((rows for name, rows in _ODS_TABLE.findall(xml) if unescape(name.decode("utf-8")) == worksheet), b"")
+
+def _find_struck_ods_cells(table: bytes, styles: set[bytes]) -> tuple[set[tuple[int, int]], set[tuple[int, int]]]:
+    """Find the filled cells that have one of ``styles``, maybe from their row or column, and those whose words do."""
+    column_styles: dict[int, bytes] = {}
+    for columns, definition in _iter_repeated(_ODS_COLUMN.split(table)[1:], start=0):
+        column_styles.update(dict.fromkeys(columns, _get_ods_style_name(definition, _ODS_DEFAULT_STYLE)))
+
+    struck: set[tuple[int, int]] = set()
+    partly_struck: set[tuple[int, int]] = set()
+    for lines, attributes, cells in _iter_ods_rows(table):
+        row_style = _get_ods_style_name(attributes, _ODS_DEFAULT_STYLE)
+        for columns, cell in _iter_repeated(_ODS_CELL.split(cells)[1:], start=0):
+            text = cell.partition(b"<text:p")[2]
+            if not text:
+                continue
+            style = _get_ods_style_name(cell) or row_style
+            struck.update(product(lines, [index for index in columns if (style or column_styles.get(index)) in styles]))
+            if styles.intersection(_ODS_STYLE_NAME.findall(text)):
+                partly_struck.update(product(lines, columns))
+    return struck, partly_struck
+
+
+def _get_ods_style_name(element: bytes, pattern: re.Pattern[bytes] = _ODS_STYLE_NAME) -> bytes:
+    """Return the style that an element's opening tag refers to; empty if none."""
+    match = pattern.search(element.partition(b">")[0])
+    return match["name"] if match else b""
+
+
+def _iter_ods_rows(table: bytes) -> Iterator[tuple[range, bytes, bytes]]:
+    """Yield (lines, attributes, cells) for each row of a sheet."""
     for lines, row in _iter_repeated(_ODS_ROW.split(table)[1:], start=1):
         attributes, _bracket, cells = row.partition(b">")
         yield lines, attributes, cells

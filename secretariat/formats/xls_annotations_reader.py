@@ -1,4 +1,4 @@
-"""Read what the reader of values omits in an XLS sheet (MS-XLS): errors, percentages, hidden and struck rows."""
+"""Read what the reader of values omits in an XLS sheet (MS-XLS): errors, percentages, hidden rows, struck cells."""
 
 import re
 from collections.abc import Iterator
@@ -36,7 +36,7 @@ def read_xls_metadata(data: bytes, sheet_index: int) -> WorksheetMetadata:
     errors = {}
     hidden = set()
     percentages = set()
-    highlights = {}
+    struck = set()
     for record, content in _iter_part(stream, starts[sheet_index]):
         line = _read_word(content, 0) + 1
         if record == _ROW and _read_word(content, 12) & _HIDDEN_FLAG:
@@ -47,10 +47,10 @@ def read_xls_metadata(data: bytes, sheet_index: int) -> WorksheetMetadata:
             if style in percent_styles:
                 percentages.add((line, column))
             if style in struck_styles:
-                highlights[line] = frozenset((b"strike",))
+                struck.add((line, column))
 
     return WorksheetMetadata(
-        hidden=frozenset(hidden), errors=errors, percentages=frozenset(percentages), highlights=highlights
+        hidden=frozenset(hidden), errors=errors, percentages=frozenset(percentages), struck=frozenset(struck)
     )
 
 

@@ -272,13 +272,14 @@ MANIFEST = """<?xml version="1.0"?>
 </manifest:manifest>"""
 
 
-def _ods(rows: str) -> bytes:
+def _ods(rows: str, styles: str = "") -> bytes:
     return archive(
         mimetype="application/vnd.oasis.opendocument.spreadsheet",
         content_xml=f"""<?xml version="1.0"?><office:document-content office:version="1.2"
             xmlns:office="urn:oasis:names:tc:opendocument:xmlns:office:1.0"
             xmlns:table="urn:oasis:names:tc:opendocument:xmlns:table:1.0"
-            xmlns:text="urn:oasis:names:tc:opendocument:xmlns:text:1.0"><office:body><office:spreadsheet>
+            xmlns:text="urn:oasis:names:tc:opendocument:xmlns:text:1.0">
+            <office:automatic-styles>{styles}</office:automatic-styles><office:body><office:spreadsheet>
             <table:table table:name="Liste">{rows}</table:table></office:spreadsheet></office:body>
             </office:document-content>""",
         **{"META-INF__manifest_xml": MANIFEST},
@@ -370,14 +371,67 @@ def test_cell_value_is_formatted_as_a_person_would_type_it(value: object, text: 
     assert format_workbook_value(value) == text
 
 
-def test_xls_gives_its_percentages_and_names_its_hidden_and_struck_rows() -> None:
+def test_xls_gives_its_percentages_and_leaves_out_its_hidden_and_struck_rows() -> None:
     # Written with xlwt. Line 4 is hidden, line 5 is struck out, and 60 is shown with a quoted percent sign.
     table = read_table(Path(__file__).parent / "data" / "formats.xls", sheet="Liste")
 
-    assert [row.cells for row in table.rows] == [("Roy", "12,5%", "60"), ("Blanc", "10%", "40"), ("Petit", "50%", "")]
+    assert [row.cells for row in table.rows] == [("Roy", "12,5%", "60"), ("Blanc", "10%", "40")]
     hidden, struck = table.warnings
     assert hidden.startswith("1 ligne")
     assert struck.endswith(" 5.")
+
+
+def test_partly_struck_row_of_xls_is_refused() -> None:
+    with pytest.raises(UnreadableFileError, match="en partie barrées"):
+        read_table(Path(__file__).parent / "data" / "partly_struck.xls", sheet="Liste")
+
+
+def _write_struck_xlsx(struck_count: int) -> bytes:
+    """Write a list whose third line has its first cells struck out, or else only one word."""
+
+    def write_list(book: Any) -> None:
+        sheet = book.add_worksheet()
+        struck = book.add_format({"font_strikeout": True})
+        for line, cells in enumerate((("Nom", "Ville"), ("Roy", "Pau"), ("Noir", "Niort"))):
+            sheet.write_row(line, 1, cells)
+        sheet.write_row(2, 1, ("Noir", "Niort")[:struck_count], struck)
+        if not struck_count:
+            sheet.write_rich_string(2, 1, struck, "Noir", " Blanc")
+
+    return xlsx(write_list)
+
+
+def _write_struck_ods(struck_count: int) -> bytes:
+    """Write the same list as ODS. The first column is struck out by default, and its other cells say otherwise."""
+
+    def write_cell(text: str, style: str = ' table:style-name="Default"') -> str:
+        return f'<table:table-cell office:value-type="string"{style}><text:p>{text}</text:p></table:table-cell>'
+
+    name = write_cell("Noir", "") if struck_count else write_cell('<text:span text:style-name="T1">Noir</text:span> B')
+    town = write_cell("Niort", ' table:style-name="ce2"' if struck_count == 2 else "")
+    rows = (write_cell("Nom") + write_cell("Ville"), write_cell("Roy") + write_cell("Pau"), name + town)
+    strike = '<style:text-properties style:text-line-through-style="solid"/></style:style>'
+    return _ods(
+        '<table:table-column table:style-name="co1" table:default-cell-style-name="ce1"/>'
+        + "".join(f"<table:table-row>{row}</table:table-row>" for row in rows),
+        f'<style:style style:name="ce1">{strike}<style:style style:name="T1">{strike}'
+        '<style:style style:name="ce2" style:parent-style-name="ce1"/>',
+    )
+
+
+@pytest.mark.parametrize("write", [_write_struck_xlsx, _write_struck_ods])
+def test_struck_out_row_is_left_out_and_named(write: Any) -> None:
+    table = read_table(write(2))
+    assert [row.cells for row in table.rows] == [("Roy", "Pau")]
+    assert table.warnings[0].endswith(" 3.")
+
+
+@pytest.mark.parametrize("write", [_write_struck_xlsx, _write_struck_ods])
+@pytest.mark.parametrize("struck_count", [0, 1], ids=["word", "cell"])
+def test_partly_struck_row_is_refused_but_searched_by_an_erasure(write: Any, struck_count: int) -> None:
+    with pytest.raises(UnreadableFileError, match="en partie barrées"):
+        read_table(write(struck_count))
+    assert "Noir" in str(list(stream_nested_texts(write(struck_count))))
 
 
 def test_the_text_searched_by_an_erasure_includes_hidden_rows() -> None:

@@ -21,7 +21,7 @@ _PRODUCT = re.compile(rf"(\D*?)({_NUMBER})(\D*?)(?:[x×*]|fois|(?<=[a-z.]) de) *
 _COUNT_ONLY = re.compile(r"\D*[1-9] ?(?:x|fois|ch\w*|vir\w*|pr\w*l\w*|e|er|eme)\b\D*|\D*\bx ?\d")
 _BREAKDOWN = re.compile(r"(?<=\d) *(?:\(.*\d.*\)|en \d+ ?(?:x|fois|ch).*)$")
 _HEADER_PRICE = re.compile(rf"[ (:–-]*(?P<price>{_NUMBER}) ?(?:€|euros?\b)(?: ?/ ?an)?\)?", re.IGNORECASE)
-_SPREADSHEET_TEXT = re.compile(r"#div/0|err ?: ?\d|[.,]\d+e[-+]\d")  # an error, or « 6.050E+01 »
+_SPREADSHEET_TEXT = re.compile(r"#div/0|err ?: ?\d|[.,]\d+e[-+]\d|\do+(?![a-z])")  # an error, « 6.050E+01 », « 6O »
 _ENGLISH_THOUSANDS = re.compile(r"(?<=\d),(?=\d{3}\.\d)")
 _EXEMPT = re.compile(r"(?:exoner|exempt|dispens|gratuit|offert|waived)[a-z]*(?:\(e\))?(?: de cotisation| ?\(\D*\))?")
 _MAX_INSTALMENTS = 12

@@ -123,7 +123,7 @@ def join_class_sheets(
 ) -> MemberImportSource:
     """Return the source with the lines of all ``sheets``, and one more column that names the sheet.
 
-    Raises ``UserError`` if the sheets give one person several rates.
+    Raises ``UserError`` if the sheets give one person several rates, or amounts that cannot be added.
     """
     headers = max((sheet.headers for sheet in sheets), key=len)
     rows = []
@@ -167,6 +167,7 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
     merged_names = []
     unmerged_names = []
     ambiguous_names = []
+    unaddable_names = []
     other_details = {}  # by line
     for person_rows in rows_by_name.values():
         sheet_count = len({row.cells[-1] for row in person_rows})  # the last column names the sheet
@@ -181,6 +182,8 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
         merged = _merge_rows(person_rows, source.table.headers, mapping) if has_one_row_per_sheet else None
         if merged is None:
             unmerged_names.append(_get_name(first, mapping.keys))
+            if any(_has_unaddable_amounts(pair, mapping) for pair in combinations(person_rows, 2)):
+                unaddable_names.append(_get_name(first, mapping.keys))
             continue
 
         merged_names.append(_get_name(first, mapping.keys))
@@ -194,17 +197,17 @@ def _merge_people(source: MemberImportSource) -> MemberImportSource:
             N_("The sheets give different rates for {names}. Keep one rate for each person, then try again."),
             names=format_list(ambiguous_names),
         )
+    if unaddable_names:
+        raise UserError(
+            N_("The amounts of {names} cannot be added across sheets. Write them in figures on one sheet only."),
+            names=format_list(unaddable_names),
+        )
 
     warnings = []
     if merged_names:
         warnings.append(_("On several sheets, amounts added up: {names}.", names=format_list(merged_names)))
     if unmerged_names:
-        warnings.append(
-            _(
-                "On several sheets, with differing lines: {names}. Check their dues.",
-                names=format_list(unmerged_names),
-            )
-        )
+        warnings.append(_("On several sheets, with differing lines: {names}.", names=format_list(unmerged_names)))
     source = replace(source, table=replace(source.table, rows=list(rows.values())), sheet_warning=" ".join(warnings))
     return _add_other_details(source, other_details) if any(other_details.values()) else source
 
@@ -221,12 +224,39 @@ def _add_other_details(source: MemberImportSource, details: Mapping[int, str]) -
 
 def _has_several_rates(rows: Sequence[Row], keys: Sequence[str]) -> bool:
     """Return whether the lines of one name give different rates, unless their details show namesakes."""
+    return _differ_in(rows, keys, "category") and not _are_namesakes(rows, keys)
 
-    def differ(*compared_keys: str) -> bool:
-        return any(_differ(rows, position) for position, key in enumerate(keys) if key in compared_keys)
 
-    are_namesakes = differ("born_on") or (differ(*_PROOF_KEYS) and not _is_one_person(rows, keys))
-    return differ("category") and not are_namesakes
+def _has_unaddable_amounts(pair: tuple[Row, Row], mapping: MemberColumnMapping) -> bool:
+    """Return whether a person's lines on two sheets, left apart, would lose money.
+
+    Repeated lines count the same amount due once, and « oui » on one of them would pay for both.
+    """
+    if pair[0].cells[-1] == pair[1].cells[-1] or _are_namesakes(pair, mapping.keys):
+        return False
+
+    positions = {*mapping.asked, *(position for position, role in mapping.roles.items() if role in _MONEY_ROLES)}
+    for position, role in mapping.roles.items():
+        cells = [row.cells[position] for row in pair]
+        is_money = position in positions or role is ColumnRole.PAID_MARK
+        if is_money and _add_amounts(cells) is None and normalize(cells[0]) != normalize(cells[1]):
+            return True
+
+    for roles in ((ColumnRole.AMOUNT_DUE,), PRICE_ROLES, (None,)):
+        asked = [position for position in positions if mapping.roles.get(position) in roles]
+        first, second = (sum(sum_cell(row.cells[position]) or 0 for position in asked) for row in pair)
+        if first and first == second:
+            return True
+    return False
+
+
+def _are_namesakes(rows: Sequence[Row], keys: Sequence[str]) -> bool:
+    has_other_details = _differ_in(rows, keys, *_PROOF_KEYS) and not _is_one_person(rows, keys)
+    return has_other_details or _differ_in(rows, keys, "born_on")
+
+
+def _differ_in(rows: Sequence[Row], keys: Sequence[str], *compared_keys: str) -> bool:
+    return any(_differ(rows, position) for position, key in enumerate(keys) if key in compared_keys)
 
 
 def _differ(rows: Sequence[Row], position: int) -> bool:

@@ -131,6 +131,8 @@ class LinePaymentsPreview(Struct, frozen=True, kw_only=True):
     warnings: tuple[str, ...] = ()
     hashes: tuple[str, ...] = ()
     keeps_enrolment: bool = False
+    unclear_columns: tuple[int, ...] = ()
+    """The columns whose amount due is not understood."""
 
 
 class OrderedChoice(Struct, frozen=True, kw_only=True):

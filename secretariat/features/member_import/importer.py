@@ -16,7 +16,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.member_import.amount_cells import sum_cell
+from secretariat.features.member_import.amount_cells import is_exemption, sum_cell
 from secretariat.features.member_import.apply_import import save_person_lines
 from secretariat.features.member_import.club_columns import PRICE_ROLES, ColumnRole
 from secretariat.features.member_import.column_mapping import describe_mapping, list_skipped_columns
@@ -422,13 +422,14 @@ class MemberImporter:
     def write(self, unit: WriteUnit) -> None:
         """Save the persons and families, then the dues and payments.
 
-        Raises ``UserError`` if the payments are dated in the future, and ``OperationCancelledError`` if the user
-        cancels.
+        Raises ``UserError`` if the payments are dated in the future or a price is not understood, and
+        ``OperationCancelledError`` if the user cancels.
         """
         paid_on = self._answers.paid_on or get_default_payment_date(self._today)
         if paid_on > self._today:
             raise UserError(N_("The date of the payments is in the future. Choose today or an earlier day."))
 
+        self._check_prices_understood()
         if self._loader:
             self._loader.add_prices(unit)
         territory = self.parsed.known.territory
@@ -447,6 +448,26 @@ class MemberImporter:
             for debt in self.debts:
                 if debt.is_settled(self._answers.owing):
                     self._settled_keys |= debt.line_keys
+
+    def _check_prices_understood(self) -> None:
+        """Raise ``UserError`` rather than ask the usual price of a line that says something else."""
+        unclear = list(self.prices.unclear_cells)
+        for index in range(len(self._drafts)):
+            unclear += [(index, position) for position in self._line_dues.get_preview(index).unclear_columns]
+        if not (unclear and self._may_set_amounts):
+            return
+
+        totals = set(self._lines.list_positions(ColumnRole.AMOUNT_DUE)) - self._summarize_season().other_season_columns
+        for index, position in sorted(unclear):
+            cells = self._lines.get_written_cells(index)
+            has_total = any(sum_cell(cells[total]) is not None or is_exemption(cells[total]) for total in totals)
+            if not has_total and self._drafts[index].values.get("state") not in ENDED:
+                message = N_(
+                    "Line {line}: “{text}” in the column “{column}” is not an amount. Correct it, or ignore this "
+                    "column."
+                )
+                column = self._source.table.headers[position]
+                raise UserError(message, line=self._drafts[index].line, text=cells[position], column=column)
 
     def _remember_lines(self, parties: Mapping[int, int]) -> None:
         """Compute the hashes by which the next import recognises the lines. ``parties`` holds party ids by draft."""

@@ -53,6 +53,7 @@ class LinePriceReader:
         default_rate: The name of the first rate, which stands for a missing one until the user has chosen.
         default_rate_question: Which rate the new members get whose lines give none; None if there is no choice.
         line_activities: The ``(column, name)`` of the activities of each draft.
+        unclear_cells: The ``(draft index, column)`` of the activities and discounts that are not understood.
         earlier_joining: By party id, the date of an order that predates the one by which a member joined.
     """
 
@@ -88,6 +89,7 @@ class LinePriceReader:
 
         self._rate_lines: dict[int, int] = {}  # by reference, the line of an order that gives the rate
         self.line_activities: dict[int, list[tuple[int, str]]] = defaultdict(list)
+        self.unclear_cells: list[tuple[int, int]] = []
         self.earlier_joining: dict[int, date] = {}
 
         known_lines = {party_id: lines.get_cells(index) for index, party_id in lines.party_ids.items()}
@@ -149,6 +151,7 @@ class LinePriceReader:
             elif is_tick(cell) or sum_cell(cell):
                 written = [titles[position]]
             elif not is_blank(cell) and sum_cell(cell) is None:
+                self.unclear_cells.append((index, position))
                 draft.add_note(titles[position], cell)
                 draft.add_warning(
                     _(
@@ -175,6 +178,7 @@ class LinePriceReader:
             try:
                 self._options.read_discount(self._refs[index], cell, title)
             except UserError as error:
+                self.unclear_cells.append((index, position))
                 draft = self._drafts[index]
                 draft.add_warning(
                     _("{field}: {reason} The value is copied to the notes.", field=title, reason=str(error))

@@ -112,10 +112,32 @@ def test_namesakes_keep_their_own_amounts(app: Application, tmp_path: Path) -> N
     assert sorted(row.asked for row in app.dues.season_list(2026).rows) == [40, 40, 60, 60]
 
 
-@pytest.mark.parametrize("paid", ["oui", "chèque", "40 rejeté", "40;;virement"])
-def test_payments_that_cannot_be_added_across_sheets_are_reported(app: Application, tmp_path: Path, paid: str) -> None:
+@pytest.mark.parametrize("cells", ["40;oui", "40;chèque", "40;40 rejeté", "60;60;;virement", "60;0;;à voir"])
+def test_amounts_that_cannot_be_added_across_sheets_are_refused(app: Application, tmp_path: Path, cells: str) -> None:
     create_school(app)
-    report = import_joined_sheets(app, write_class_workbook(tmp_path, f"Sol;Eve;40;40|Roy;Anne;40;{paid}"))
+    with pytest.raises(UserError, match="Roy Anne"):
+        import_joined_sheets(app, write_class_workbook(tmp_path, f"Sol;Eve;40;40|Roy;Anne;{cells}"))
+
+
+def test_partly_struck_sheet_is_refused_only_when_it_is_joined(app: Application, tmp_path: Path) -> None:
+    create_school(app)
+    path = tmp_path / "club.xlsx"
+    with Workbook(str(path)) as book:
+        for title, name in (("Mardi", "Roy"), ("Jeudi", "Sol"), ("Samedi", "Blin")):
+            sheet = book.add_worksheet(title)
+            sheet.write_row(0, 0, ("Nom", "Prénom", "Dû"))
+            sheet.write_row(1, 0, (name, "Anne", 60))
+        sheet.write(1, 0, "Blin", book.add_format({"font_strikeout": True}))
+
+    assert app.imports.read_source(path, sheet="Mardi").class_sheets
+    with pytest.raises(UserError, match="Samedi"):
+        import_joined_sheets(app, path)
+
+
+def test_classes_paid_in_different_ways_are_added(app: Application, tmp_path: Path) -> None:
+    create_school(app)
+    report = import_joined_sheets(app, write_class_workbook(tmp_path, "Sol;Eve;40;40|Roy;Anne;40;40;;virement"))
+    assert format_dues(app) == "100/100 60/20 40/40"
     assert "lignes différentes" in report.total_warning
 
 

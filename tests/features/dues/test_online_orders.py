@@ -15,7 +15,7 @@ from secretariat.core.roles import Role
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.proposals import BankLineShare, MatchKind
 from secretariat.features.bank.text.checks import describe_balance_check
-from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -320,13 +320,20 @@ def test_order_that_was_counted_twice_is_reported_and_corrected(club: Club) -> N
     assert club.figures() == {"HelloAsso": 160, "Cotisations": 160}
 
 
-def test_order_that_was_counted_twice_in_a_locked_period_is_only_reported(club: Club) -> None:
+def test_order_that_was_counted_twice_in_a_locked_period_is_refused_until_it_is_corrected(club: Club) -> None:
     order = count_an_order_twice(club)
     doubled = club.figures()
     club.app.closing.lock(date(2026, 9, 30))
 
-    assert "deux fois" in " ".join(club.import_members(order).notes)
+    with pytest.raises(UserError, match="deux fois") as refusal:
+        club.import_members(order)
     assert club.figures() == doubled
+
+    for number in str(refusal.value.values["numbers"]).split(", "):
+        row = next(row for row in club.app.dues.payments() if str(row.number) == number)
+        club.app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Doublon"))
+    club.import_members(order)
+    assert club.figures() == {"HelloAsso": 160, "Cotisations": 160}
 
 
 def test_instalment_is_known_by_its_reference(club: Club) -> None:

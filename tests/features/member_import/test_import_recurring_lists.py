@@ -733,6 +733,7 @@ def test_coloured_rows_and_comments_give_notes_but_alternating_stripes_do_not(
             worksheet.write_row(row, 0, (f"Société {row}", "Niort"), style)
         worksheet.write_comment(2, 0, "décédé")
 
-    colours, comments = member_imports.import_file(importer.app, tmp_path / "a.xlsx").notes
-    assert colours.endswith("lignes 5, 8.")
+    struck, colours, comments = member_imports.import_file(importer.app, tmp_path / "a.xlsx").notes
+    assert struck.endswith(" 8.")
+    assert colours.endswith("lignes 5.")
     assert "commentaires" in comments

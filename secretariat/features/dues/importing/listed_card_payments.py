@@ -4,7 +4,8 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from functools import cached_property
 
-from secretariat.core.i18n import _
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.db.statement_cache import find_record_by
 from secretariat.db.unit_of_work import WriteUnit
@@ -81,8 +82,12 @@ class ListedCardPayments:
             self._book.notes.append(note)
 
     def cancel_duplicates(self, order: OnlineOrder, recorded_ids: Collection[int]) -> None:
-        """Cancel what an ordinary list recorded for an order that the list of payments paid again."""
+        """Cancel what an ordinary list recorded for an order that the list of payments paid again.
+
+        Raises ``UserError`` if a lock, a statement or a later transaction holds such a payment.
+        """
         unlinked = self._unlinked
+        held_numbers = []
         for item in order.items:
             if item.party_id is None:  # a gift
                 continue
@@ -93,10 +98,17 @@ class ListedCardPayments:
                 if self._is_untouched(payment):
                     reverse_payment(self._unit, payment, _("Counted twice"), self._book.today)
                     note = _("Order {order} was counted twice. Payment {number} was cancelled.")
+                    self._book.notes.append(note.format(order=order.reference, number=payment.number))
                 else:
-                    note = _("Order {order} seems to be counted twice. Check payment {number}.")
-                self._book.notes.append(note.format(order=order.reference, number=payment.number))
+                    held_numbers.append(str(payment.number))
                 break
+
+        if held_numbers:
+            message = N_(
+                "Order {order} is counted twice. Cancel these payments as entry mistakes, then import the list again: "
+                "{numbers}."
+            )
+            raise UserError(message, order=order.reference, numbers=", ".join(held_numbers))
 
     def _is_untouched(self, payment: Payment) -> bool:
         """Return whether no lock, statement or later transaction depends on a payment."""

@@ -99,6 +99,7 @@ class DuesListReader:
         self._seasons: dict[int, ListedSeason] = {}  # by starting year
         self._enrolments: ListedEnrolments | None = None
         self._unknown_cells: dict[int, list[str]] = defaultdict(list)  # by column
+        self._unclear_columns: dict[int, tuple[int, ...]] = {}  # by position of a line
         self._has_undated_amounts = False  # whether amounts due wait for the user to name their season
 
     @cached_property
@@ -218,6 +219,7 @@ class DuesListReader:
                     *self.findings.hashes[position],
                 ),
                 keeps_enrolment=position in enrolments.kept_positions,
+                unclear_columns=self._unclear_columns.get(position, ()),
             )
             yield position, preview
 
@@ -345,6 +347,7 @@ class DuesListReader:
 
         for line in chain.from_iterable(listed.families.values()):
             unclear = itemised.list_unclear_prices(line.cells)
+            self._unclear_columns[line.position] = tuple(unclear)
             for index in unclear:
                 warning = _(
                     "“{text}” in the column “{column}” is not understood. Check the amount due.",
