@@ -13,6 +13,7 @@ from secretariat.features.classes.documents import write_timetable
 from secretariat.features.classes.service import ClassService
 from secretariat.features.dues.commands import MergeActivities
 from secretariat.features.dues.queries.class_places import load_awaited_places
+from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.enrolment_form import load_enrolment_draft
 from secretariat.features.dues.queries.enrolment_sheets import load_sheet_offer
 from secretariat.features.member_import.commands import ImportMembers
@@ -22,6 +23,7 @@ from tests.helpers import member_imports
 from tests.helpers.classes import MONDAY, WEDNESDAY, get_class, save_jazz
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.document_text import extract_lines
+from tests.helpers.due_amounts import quote_renewal
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.tables import assert_undoable
@@ -158,3 +160,20 @@ def test_merging_classes_and_listing_who_waits_read_no_row_one_by_one(club: Danc
     event.listen(app.store.engine, "before_cursor_execute", lambda _link, _cursor, sql, *_more: reads.append(sql))
     few = count_reads(0, 2)
     assert count_reads(2, 6) <= few
+
+
+@pytest.mark.parametrize("today", [date(2027, 6, 20), date(2027, 11, 20)])
+def test_a_former_pupil_does_not_renew_with_a_class_that_was_stopped_since(club: DanceClub, today: date) -> None:
+    zoe = add_person(club.app, "Zoé Zola", joined_on=club.app.today, activity_ids=(club.jazz, club.licence))
+    club.open_next_season()
+    club.change_bea(year=2027)
+    club.go_to(today)
+    asked = club.asked(zoe)
+
+    assert_undoable(club.app, lambda: club.change_bea(stop=club.jazz, year=2027, closed_id=club.jazz))
+
+    assert quote_renewal(club.app, zoe, 2027) == 70
+    assert club.asked(zoe) == asked
+    with club.app.store.read() as unit:
+        assert club.jazz not in load_season_pupils(unit.session, today, 2027)
+        assert load_season_pupils(unit.session, today, 2026)[club.jazz].enrolled_ids == {club.bea, zoe}

@@ -14,6 +14,8 @@ from secretariat.features.dues.queries.class_pupils import load_season_pupils
 from secretariat.features.dues.queries.classes import load_schedules
 from secretariat.features.dues.queries.season_periods import find_open_next_season, load_period
 from secretariat.features.dues.rules.classes import NO_PUPILS, NO_SCHEDULE, Schedule
+from secretariat.features.dues.service.record_following import mark_followed
+from secretariat.features.dues.service.renewal_choices import drop_from_renewals
 from secretariat.features.members.models import Activity
 
 
@@ -43,6 +45,9 @@ def mark_class_stopped(unit: WriteUnit, activity_id: int, year: int, on: date) -
 
     write_schedule(unit, activity_id, year, load_schedules(session, year).get(activity_id, NO_SCHEDULE))
     session.scalars(select(ClassSchedule).filter_by(activity_id=activity_id, year=year)).one().stopped_on = on
+    drop_from_renewals(unit, activity_id, year, pupils.to_renew_ids)
+    mark_followed(unit)  # they may still take the class in the running season
+
     name = unit.get(Activity, activity_id).name
     unit.label(N_("Class “{name}” stopped on {date}"), name=name, date=format_date(on))
 

@@ -59,6 +59,17 @@ def save_renewal_choices(
         _save_discounts(unit, offer, edit.discount, waiting_ids)
 
 
+def drop_from_renewals(unit: WriteUnit, activity_id: int, year: int, party_ids: Collection[int]) -> None:
+    """Take a class out of what some members would renew with for the season that starts in ``year``."""
+    renewed_ids = set(unit.session.scalars(select(Enrolment.party_id).where(Enrolment.year > year)))
+    recorded_activity_ids = load_member_activity_ids(unit.session)
+    successors = load_successors(unit.session, year)
+    with unit.batch():
+        for party_id in sorted(set(party_ids) - renewed_ids):
+            activity_ids = follow_successors(recorded_activity_ids.get(party_id, ()), successors)
+            set_activities(unit, party_id, activity_ids - {activity_id})
+
+
 def _save_discounts(
     unit: WriteUnit, offer: SeasonOffer, discount: Discount | None, waiting_ids: Collection[int]
 ) -> None:
