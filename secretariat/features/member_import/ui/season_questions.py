@@ -35,7 +35,7 @@ class ImportSeasonQuestions(Panel):
         self.family = ImportChoiceRow(_("Family discount"), [(True, _("Yes, add it to the rates")), (False, _("No"))])
         self.protected = ImportChoiceRow(
             _("This season or from the next?"),
-            [(False, _("Keep this season’s amounts")), (True, _("Change them this season"))],
+            [(None, _("Choose…")), (False, _("Keep this season’s amounts")), (True, _("Change them this season"))],
         )
         self.lowered = ImportChoiceRow(
             _("Lowered dues"),
@@ -149,6 +149,7 @@ class ImportSeasonQuestions(Panel):
             self.kind: _("Choose what this file holds, and for which season."),
             self.tax: _("Say whether the amounts include the tax."),
             self.lowered: _("Say whether these dues are lowered."),
+            self.protected: _("Say whether these dues change this season."),
         }
         for choice_row, problem in problems.items():
             if not choice_row.isHidden() and choice_row.answer.value() is None:
