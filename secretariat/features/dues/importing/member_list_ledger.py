@@ -29,12 +29,13 @@ from secretariat.features.dues.queries.open_charges import CalledDueTotals, load
 from secretariat.features.ledger.models import (
     FinanceCategory,
     Payment,
+    ReceivableAdjustment,
     Split,
     Transaction,
 )
 from secretariat.features.ledger.queries.allocations import load_credits
 from secretariat.features.ledger.queries.conditions import original_payment_id, select_splits
-from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, TransactionKind
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, TransactionKind
 
 _DailyAmounts = dict[tuple[int, date], dict[int, Decimal]]
 """Amounts by (party id, day), then by year."""
@@ -67,6 +68,7 @@ def load_listed_ledger(session: Session, years: Mapping[int, MembershipPeriod]) 
         typed_by_due=_load_typed_totals(session),
         typed_credits=typed_credits,
         imported_credits=imported_credits,
+        lowered_by_due=_load_lowered_totals(session),
     )
     dues_by_id = {due.id: due for due in ledger.dues.values()}
 
@@ -180,6 +182,14 @@ def _load_typed_totals(session: Session) -> dict[int | None, Decimal]:
     return dict(session.execute(query).all())
 
 
+def _load_lowered_totals(session: Session) -> dict[int, Decimal]:
+    """Load by receivable id what was taken off it in all, as a positive amount."""
+    line = ReceivableAdjustment
+    query = select(line.receivable_id, func.sum(line.amount, type_=Cents)).group_by(line.receivable_id)
+    query = query.where(line.amount < ZERO, line.kind != AdjustmentKind.SETTLED)
+    return {receivable_id: -amount for receivable_id, amount in session.execute(query)}
+
+
 def _load_typed_by_day(session: Session, dues_by_id: Mapping[int, CalledDueTotals]) -> _DailyAmounts:
     """Load what the typed payments of each day gave to each due, under the party id of its holder."""
     paid_on = _get_original_payment().paid_on
@@ -209,7 +219,7 @@ def _load_remaining_credits(session: Session) -> tuple[dict[int, list[TypedCredi
     imported_ids = set(session.scalars(_select_imported_ids()))
     typed: dict[int, list[TypedCredit]] = defaultdict(list)
     imported: dict[int, Decimal] = defaultdict(Decimal)
-    for party_id, credits in load_credits(session).items():
+    for party_id, credits in load_credits(session, with_held=True).items():
         for credit in credits:
             payment_id = credit.allocation.payment_id
             if payment_id in imported_ids:

@@ -44,6 +44,7 @@ class ListedLedger(Struct, kw_only=True):
         paid_by_day: The amounts by (party id, day), then by year.
         typed_credits: By party id. The other typed amounts are by due id.
         imported_credits: What is left of the credit of imported payments, by payment id.
+        lowered_by_due: What was taken off each due since it was asked.
     """
 
     years: Mapping[int, MembershipPeriod]
@@ -51,6 +52,7 @@ class ListedLedger(Struct, kw_only=True):
     typed_by_due: Mapping[int | None, Decimal]
     typed_credits: Mapping[int, list[TypedCredit]]
     imported_credits: Mapping[int, Decimal]
+    lowered_by_due: Mapping[int, Decimal]
     payment_dates: set[tuple[int, date]] = msgspec.field(default_factory=set)
     payment_years: dict[int, int] = msgspec.field(default_factory=dict)
     gifts: dict[int, list[RecordedGift]] = msgspec.field(default_factory=lambda: defaultdict(list))
@@ -109,7 +111,18 @@ class ListedLedger(Struct, kw_only=True):
     def _list_credits(self, party_ids: Iterable[int], year: int) -> list[TypedCredit]:
         period = self.years[year]
         credits = (credit for party_id in party_ids for credit in self.typed_credits.get(party_id, ()))
-        return [credit for credit in credits if period.starts_on <= credit.paid_on <= period.ends_on]
+        return [
+            credit
+            for credit in credits
+            if period.starts_on <= credit.paid_on <= period.ends_on or self.payment_years.get(credit.payment_id) == year
+        ]
+
+    def sum_former_prices(self, party_ids: Collection[int], year: int) -> Decimal:
+        """Return what a year's dues were before they were lowered, if typed payments have settled them, else zero."""
+        dues = self.list_dues(party_ids, year)
+        if not self.list_typed(party_ids, year) or any(due.received < due.amount for due in dues):
+            return ZERO
+        return sum((due.amount + self.lowered_by_due[due.id] for due in dues if due.id in self.lowered_by_due), ZERO)
 
     def list_imported_ids(self, years: Collection[int]) -> list[int]:
         """Return the ids of the payments that lists brought for some years."""

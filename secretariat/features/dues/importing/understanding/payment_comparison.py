@@ -104,6 +104,11 @@ def list_new_amounts(
         typed = [paid for paid in ledger.list_typed(party_ids, account.year) if paid.amount in amounts]
         others = [paid for paid in typed if all(is_other_payment(entry, paid) for entry in entries)]
 
+    # What a lowered due freed may have been refunded, or have gone to a relative. The list still shows it as paid.
+    is_running_total = not (account.is_additional or is_new_payment_list)
+    if is_running_total and (account.price or ZERO) < listed <= ledger.sum_former_prices(party_ids, account.year):
+        recorded = max(recorded, listed)
+
     room = (account.price or ZERO) - listed
     for other in others:
         if other.amount <= room:
