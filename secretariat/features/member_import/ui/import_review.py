@@ -258,7 +258,7 @@ class ImportReviewStep(QWidget):
 
     def focus_problem(self) -> str:
         """Show and focus the first unanswered question, and return what to do; empty if all are answered."""
-        for panel in (
+        panels = (
             self.season,
             self.figures,
             self.values,
@@ -269,11 +269,15 @@ class ImportReviewStep(QWidget):
             self.question,
             self.payments,
             self.owing,
-        ):
-            if problem := panel.focus_problem():
+        )
+        checks = [(panel, panel.focus_problem) for panel in panels]
+        # It comes last because its amounts depend on the other answers.
+        checks.append((self.season, self.season.focus_protected_problem))
+        for panel, focus_problem in checks:
+            if problem := focus_problem():
                 self._prefers_list = False
                 self._share_height()
-                panel.focus_problem()  # it may have been hidden behind the list
+                focus_problem()  # it may have been hidden behind the list
                 self._questions_area.ensureWidgetVisible(panel.focusWidget() or panel)
                 return problem
         return ""

@@ -149,13 +149,19 @@ class ImportSeasonQuestions(Panel):
             self.kind: _("Choose what this file holds, and for which season."),
             self.tax: _("Say whether the amounts include the tax."),
             self.lowered: _("Say whether these dues are lowered."),
-            self.protected: _("Say whether these dues change this season."),
         }
         for choice_row, problem in problems.items():
             if not choice_row.isHidden() and choice_row.answer.value() is None:
                 choice_row.answer.setFocus()
                 return problem
         return ""
+
+    def focus_protected_problem(self) -> str:
+        """Focus the question about paid dues if it waits for an answer, and return what to do; empty otherwise."""
+        if self.protected.isHidden() or self.protected.answer.value() is not None:
+            return ""
+        self.protected.answer.setFocus()
+        return _("Say whether these dues change this season.")
 
 
 def _build_key(answer: ListKindAnswer) -> str:

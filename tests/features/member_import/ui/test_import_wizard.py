@@ -865,9 +865,9 @@ def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_pai
     assert_accessible(wizard)
 
     # Nothing tells whether the list or the due is right, so no answer is proposed.
-    assert bool(questions.focus_problem()) is (year == 2026)
-    questions.protected.answer.set_value(year == 2026)
     wizard.review_step.owing.everybody.answer.set_value(True)
+    assert ("dès cette saison" in wizard.review_step.focus_problem()) is (year == 2026)
+    questions.protected.answer.set_value(year == 2026)
     context.runner.wait_idle()
     wizard.next.click()
     context.runner.wait_idle()
