@@ -36,6 +36,10 @@ def apply_saved_layout(
     if "kind" not in saved and detected.kind is ListKind.PAYMENTS and not was_imported:
         # Version 2.0 took the « Montant » of a list of payments for the amount due, without asking.
         saved_roles = {index: role for index, role in saved_roles.items() if role is not ColumnRole.AMOUNT_DUE}
+    # A first instalment was all that had been paid only as long as the next one's column was empty.
+    for index in saved.get("detected_payments", ()):
+        if saved_roles.get(index) is ColumnRole.PAYMENT and detected.roles.get(index) is ColumnRole.INSTALMENT:
+            del saved_roles[index]
     declined = {*saved.get("declined_roles", ()), *custom_columns}
     roles = {
         index: role
@@ -94,6 +98,7 @@ def save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporte
         "records_dues": mapping.records_dues,
         "own": {str(index): title for index, title in mapping.custom_columns.items()},  # the columns of custom fields
         "roles": {str(index): str(role) for index, role in mapping.roles.items() if index not in mapping.asked},
+        "detected_payments": [index for index, role in detected.roles.items() if role is ColumnRole.PAYMENT],
         "kind": mapping.chosen_kind,
         "declined_roles": sorted({*detected.roles, *detected.asked} - {*mapping.roles, *mapping.asked}),
         "charters": {str(index): title for index, title in mapping.charter_columns.items()},

@@ -98,6 +98,26 @@ def test_an_edited_list_adds_nothing_to_a_payment_that_was_lowered(app, titles, 
     assert any("corrigé" in warning for warning in list_warnings(report))
 
 
+@pytest.mark.parametrize(("listed", "corrected"), [(10, 6), (10, 14), (6, 6)])
+def test_a_second_instalment_is_added_whole_beside_a_corrected_one(app, listed, corrected):
+    header = "Nom;Prénom;Montant dû;1er versement;2ème versement\n"
+    import_list(app, header + "Henry;Paul;24;10;\nRoux;Léa;24;;\n", year=2026)
+    correct_payment(app, amount=Decimal(corrected))
+
+    import_list(app, header + f"Henry;Paul;24;{listed};8\nRoux;Léa;24;;\n", year=2026)
+
+    assert list_amounts(app) == sorted([corrected, 8])
+
+
+def test_a_total_that_ignores_a_correction_adds_none_of_its_parts(app):
+    import_list(app, "Nom;Prénom;Montant dû;Montant payé\nHenry;Paul;24;10\n", year=2026)
+    correct_payment(app, amount=Decimal(6))
+
+    text = "Nom;Prénom;Montant dû;1er versement;2ème versement\nHenry;Paul;24;8;2\nRoux;Léa;24;;\n"
+    assert len(import_list(app, text, year=2026).left_out) == 2
+    assert list_amounts(app) == [6]
+
+
 def test_a_payment_that_was_given_to_another_member_is_not_imported_again(app):
     text = "Nom;Prénom;Montant dû;Montant payé\nHenry;Paul;24;24\nRoux;Léa;24;\n"
     import_list(app, text, year=2026)

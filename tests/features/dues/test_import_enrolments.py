@@ -482,11 +482,13 @@ def test_an_order_does_not_enrol_the_sister_who_stopped(club: Club) -> None:
     assert len(load_unrenewed_ids(club.app)) == 1
 
 
-@pytest.mark.parametrize(("listed", "sum_off"), [(152, 38)])
+@pytest.mark.parametrize(("listed", "sum_off"), [(152, 38), (0, 190)])
 def test_sum_off_a_listed_amount_does_not_grow_with_a_further_class(club: Club, listed: int, sum_off: int) -> None:
     header = "Nom;Prénom;Tarif;Activités"
-    club.import_list(f"{header};Montant dû\nRoux;Léa;Enfant;Piano;{listed}\n", activities=ACTIVITIES)
+    club.import_list(
+        f"{header};Montant dû\nRoux;Léa;Enfant;Piano;{listed}\nBlanc;Bruno;Adulte;;60\n", activities=ACTIVITIES
+    )
     club.import_list(f"{header}\nRoux;Léa;Enfant;Piano, Chorale\n", activities=ACTIVITIES)
 
-    assert club.dues() == [(listed + 30, 0)]
+    assert club.dues() == [(listed + 30, 0), (60, 0)]
     assert club.discounts() == [Discount(amount=Decimal(sum_off), year=2026)]

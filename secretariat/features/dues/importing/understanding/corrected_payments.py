@@ -41,6 +41,8 @@ def find_outdated_claims(
         }
         if correction.current.id not in listed_ids and any(ranks.values()):
             index = max(ranks, key=ranks.__getitem__)
+            if ranks[index] == 1 and kind is not ListKind.PAYMENTS:  # any of the other claims may be part of it
+                return outdated | dict.fromkeys(claims, correction.current)
             outdated[index] = correction.current
             del claims[index]
     return outdated
