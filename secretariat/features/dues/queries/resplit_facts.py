@@ -14,11 +14,10 @@ from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.advances import AdvanceHistory, load_advance_history
 from secretariat.features.dues.queries.other_debts import load_other_debts
-from secretariat.features.dues.queries.shared_payments import load_shares_entered_first
+from secretariat.features.dues.queries.shared_payments import load_original_split_groups, load_shares_entered_first
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Payment, Receivable, ReceivableAdjustment
-from secretariat.features.ledger.queries.allocations import load_original_split_groups
 from secretariat.features.ledger.rules.kinds import LATEST
 from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.households import load_household_ids

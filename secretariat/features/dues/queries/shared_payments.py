@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Row, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.id_chunks import iter_id_filters
-from secretariat.db.statement_cache import alias
+from secretariat.db.statement_cache import alias, load_record_groups
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.household_dues import is_due_of
@@ -19,6 +19,7 @@ from secretariat.features.dues.queries.other_debts import build_charge, load_oth
 from secretariat.features.dues.rows.payment_shares import StrandedAdvance
 from secretariat.features.dues.rules.payment_shares import fill_debts
 from secretariat.features.dues.rules.settlement import Charge, apply_allocations
+from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
 from secretariat.features.ledger.queries.allocations import load_allocations, load_held_amounts
 from secretariat.features.ledger.queries.conditions import is_booked, is_held, is_of_payments, select_splits
@@ -26,6 +27,16 @@ from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentSharing
 from secretariat.features.members.models import Party
 
 T = TypeVar("T", bound=Transaction)
+
+
+def load_original_split_groups(session: Session, payment_ids: Collection[int]) -> dict[int, list[SplitDraft]]:
+    """Load by payment id what it paid on its day, leaving out its credit."""
+    credits = load_record_groups(session, Credit.payment_id, payment_ids)
+    credit_ids = {credit.id for rows in credits.values() for credit in rows}
+    return {
+        payment_id: [SplitDraft.from_split(split) for split in splits if split.receivable_id not in credit_ids]
+        for payment_id, splits in load_record_groups(session, Split.transaction_id, payment_ids).items()
+    }
 
 
 def load_named_debt_ids(session: Session, payment: Transaction) -> list[int]:

@@ -19,6 +19,7 @@ from secretariat.features.dues.queries.marked_dues import load_marks
 from secretariat.features.dues.queries.open_charges import load_open_charges
 from secretariat.features.dues.queries.payment_edits import load_paid_years
 from secretariat.features.dues.queries.season_periods import load_season
+from secretariat.features.dues.queries.shared_payments import load_original_split_groups
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.rules.settlement import DuesOrigin
@@ -36,7 +37,6 @@ from secretariat.features.ledger.queries.allocations import (
     list_usable_credits,
     load_allocations,
     load_credits,
-    load_original_split_groups,
 )
 from secretariat.features.ledger.queries.conditions import is_of_payments
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql

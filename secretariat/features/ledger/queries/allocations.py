@@ -14,9 +14,8 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.column_types import Cents
 from secretariat.db.id_chunks import MAX_IDS_IN_QUERY
-from secretariat.db.statement_cache import Query, alias, bind_ids, cache_statement, load_record_groups
+from secretariat.db.statement_cache import Query, alias, bind_ids, cache_statement
 from secretariat.features.association.queries import load_currency
-from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
 from secretariat.features.ledger.queries.conditions import is_booked, is_held, original_payment_id, select_splits
 from secretariat.features.ledger.rules.errors import PartlyRefundedError
@@ -169,13 +168,3 @@ def check_not_refunded(session: Session, payment_ids: Collection[int]) -> None:
             number=refund.number,
             date=format_short_date(refund.paid_on),
         )
-
-
-def load_original_split_groups(session: Session, payment_ids: Collection[int]) -> dict[int, list[SplitDraft]]:
-    """Load by payment id what it paid on its day, leaving out its credit."""
-    credits = load_record_groups(session, Credit.payment_id, payment_ids)
-    credit_ids = {credit.id for rows in credits.values() for credit in rows}
-    return {
-        payment_id: [SplitDraft.from_split(split) for split in splits if split.receivable_id not in credit_ids]
-        for payment_id, splits in load_record_groups(session, Split.transaction_id, payment_ids).items()
-    }
