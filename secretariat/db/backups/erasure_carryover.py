@@ -34,7 +34,7 @@ from secretariat.db.backups.backup_mirror import find_mirror_folder
 from secretariat.db.backups.verified_copy import copy_database
 from secretariat.db.engines import SUFFIX
 from secretariat.db.erasure_entries import ErasureEntry, read_erasure_entries
-from secretariat.db.file_checks import check_file_not_open
+from secretariat.db.file_checks import check_file_not_open, read_without_trace
 from secretariat.db.file_lineage_check import JournalEntryKey, read_first_entry_key
 from secretariat.db.private_copy import make_private_copy
 from secretariat.db.raw_sqlite import raw_connection
@@ -138,7 +138,7 @@ def _list_other_versions(file: Path, replaced: Path | None, backup: Path | None)
 
 
 def _is_readable(version: Path) -> bool:
-    with suppress_and_log("a version cannot be read", *_READ_ERRORS), raw_connection(version) as connection:
+    with suppress_and_log("a version cannot be read", *_READ_ERRORS), read_without_trace(version) as connection:
         read_erasure_entries(connection)
         return True
     return False
@@ -146,7 +146,7 @@ def _is_readable(version: Path) -> bool:
 
 def list_lacking_erasures(file: Path, version: Path) -> list[ErasureEntry]:
     """Return the erasures that another version has and a file lacks; none if it is another association's."""
-    with raw_connection(file) as own, raw_connection(version) as other:
+    with raw_connection(file) as own, read_without_trace(version) as other:
         if read_first_entry_key(own) != read_first_entry_key(other):
             return []
         known = {entry.origin for entry in read_erasure_entries(own)}
