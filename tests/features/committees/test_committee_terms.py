@@ -167,6 +167,14 @@ def test_seats_to_fill_are_those_that_end_and_those_that_are_empty(app: Applicat
     assert not without_assembly.has_assembly
 
 
+def test_an_assembly_held_a_few_days_early_still_fills_the_seats_that_end(app: Application) -> None:
+    board = create_board(app)
+    add_mandate(app, board, person(app, "Ali Zeller"), planned_end_on=date(2027, 6, 29))
+    add_mandate(app, board, person(app, "Zoé Abel"), planned_end_on=date(2028, 6, 1))
+    (detail,) = app.committees.committee_details(TODAY, ASSEMBLY)
+    assert [mandate.person for mandate in detail.ending] == ["Ali Zeller"]
+
+
 def test_loading_a_board_takes_the_same_number_of_sql_statements_whatever_its_size(app: Application) -> None:
     board = create_board(app)
 

@@ -45,11 +45,13 @@ def load_committee_details(session: Session, on: date, assembly_on: date | None)
     groups = load_company_groups(session)
     departures = load_departure_reasons(session, [mandate for mandate in all_mandates if mandate.is_sitting], on)
     until = assembly_on or add_months(on, 12)
+    # An assembly is not held on the same day every year, and renews the terms that end soon after it.
+    last_end_on = add_months(assembly_on, 3) if assembly_on else until
 
     details = []
     for committee in committees:
         seats = tuple(select_seats(committee, all_mandates, on))
-        ending = tuple(row for row in seats if row.last_on is not None and row.last_on <= until)
+        ending = tuple(row for row in seats if row.last_on is not None and row.last_on <= last_end_on)
 
         # The assembly elects the board; other committees renew themselves.
         is_governing = committee.kind in GOVERNING_KINDS
