@@ -14,6 +14,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.member_import.rows import ImportAnswers
 from tests.helpers import member_imports
 from tests.helpers.dance_club import DanceClub
+from tests.helpers.services.accounting_sample import pay
 
 HELD = (Cheque(Decimal(185), "1"), Cheque(Decimal(185), "2", date(2028, 1, 5)))
 
@@ -72,3 +73,13 @@ def test_a_list_that_gives_more_than_was_paid_before_a_stop_adds_only_the_differ
     club.change_bea(stop=club.licence, year=2027)
 
     assert import_paid(app, tmp_path, 400) == 30
+
+
+def test_a_list_that_gives_the_former_price_adds_what_was_never_paid(app: Application, tmp_path: Path) -> None:
+    club = DanceClub(app)
+    club.open_next_season()
+    pay(app, club.bea, 350, year=2027)
+    club.go_to(date(2027, 11, 20))
+    club.change_bea(stop=club.licence, year=2027)
+
+    assert import_paid(app, tmp_path, 370) == 20

@@ -161,6 +161,7 @@ def _note_typed_parts(ledger: ListedLedger, parts: Iterable[_DuePart], payments:
     for part in sorted(parts, key=lambda part: part.due.year):
         if part.due.year == ledger.payment_years.setdefault(part.payment_id, part.due.year):
             ledger.typed_payments[part.due.id].append(payments[part.payment_id]._replace(amount=part.amount))
+            ledger.whole_amounts[part.payment_id] = payments[part.payment_id].amount
         else:
             ledger.excess_by_due[part.due.id] += part.amount
 

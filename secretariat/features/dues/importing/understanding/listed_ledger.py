@@ -45,6 +45,7 @@ class ListedLedger(Struct, kw_only=True):
         typed_credits: By party id. The other typed amounts are by due id.
         imported_credits: What is left of the credit of imported payments, by payment id.
         lowered_by_due: What was taken off each due since it was asked.
+        whole_amounts: By id, the whole amount of each payment of which ``typed_payments`` has a part.
     """
 
     years: Mapping[int, MembershipPeriod]
@@ -62,6 +63,7 @@ class ListedLedger(Struct, kw_only=True):
     corrections: dict[tuple[int, int], list[CorrectedPayment]] = msgspec.field(default_factory=dict)
     paid_by_day: Mapping[tuple[int, date], Mapping[int, Decimal]] = msgspec.field(default_factory=dict)
     typed_payments: dict[int, list[RecordedPayment]] = msgspec.field(default_factory=lambda: defaultdict(list))
+    whole_amounts: dict[int, Decimal] = msgspec.field(default_factory=dict)
     excess_by_due: dict[int, Decimal] = msgspec.field(default_factory=lambda: defaultdict(Decimal))
 
     def get_paid_by_year(self, party_id: int, day: date) -> Mapping[int, Decimal]:
@@ -117,12 +119,15 @@ class ListedLedger(Struct, kw_only=True):
             if period.starts_on <= credit.paid_on <= period.ends_on or self.payment_years.get(credit.payment_id) == year
         ]
 
-    def sum_former_prices(self, party_ids: Collection[int], year: int) -> Decimal:
-        """Return what a year's dues were before they were lowered, if typed payments have settled them, else zero."""
+    def sum_paid_before_lowering(self, party_ids: Collection[int], year: int) -> Decimal:
+        """Return the most that typed payments can have given to a year's dues before these were lowered."""
         dues = self.list_dues(party_ids, year)
-        if not self.list_typed(party_ids, year) or any(due.received < due.amount for due in dues):
+        if any(due.received < due.amount for due in dues):
             return ZERO
-        return sum((due.amount + self.lowered_by_due[due.id] for due in dues if due.id in self.lowered_by_due), ZERO)
+
+        prices = (due.amount + self.lowered_by_due[due.id] for due in dues if due.id in self.lowered_by_due)
+        typed_ids = {payment.id for payment in self.list_typed(party_ids, year)}
+        return min(sum(prices, ZERO), sum((self.whole_amounts[payment_id] for payment_id in typed_ids), ZERO))
 
     def list_imported_ids(self, years: Collection[int]) -> list[int]:
         """Return the ids of the payments that lists brought for some years."""

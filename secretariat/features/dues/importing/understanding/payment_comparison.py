@@ -106,7 +106,9 @@ def list_new_amounts(
 
     # What a lowered due freed may have been refunded, or have gone to a relative. The list still shows it as paid.
     is_running_total = not (account.is_additional or is_new_payment_list)
-    if is_running_total and (account.price or ZERO) < listed <= ledger.sum_former_prices(party_ids, account.year):
+    if is_running_total and (account.price or ZERO) < listed <= ledger.sum_paid_before_lowering(
+        party_ids, account.year
+    ):
         recorded = max(recorded, listed)
 
     room = (account.price or ZERO) - listed
