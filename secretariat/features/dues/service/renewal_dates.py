@@ -61,7 +61,7 @@ def redate_own_dues(unit: WriteUnit, payment: Transaction, former_on: date) -> N
 def detach_changed_enrolments(unit: WriteUnit, *payments: Payment) -> None:
     """Date again the enrolments that were changed since a payment made them, if it no longer pays their due."""
     session = unit.session
-    by_id = {payment.id: payment for payment in payments}
+    by_id: dict[int | None, Payment] = {payment.id: payment for payment in payments}
     query = (
         select(Due, Enrolment.payment_id)
         .join(Enrolment, Enrolment.due_id == Due.id)

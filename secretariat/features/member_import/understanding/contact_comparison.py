@@ -261,8 +261,8 @@ def _report_representative_change(change: MemberImportUpdate, contacts: Sequence
     edited = {row.id: (row.name, edits["roles"]) for row, edits in change.contacts if "roles" in edits}
     named = [*edited.values(), *((contact.name, contact.roles) for contact in change.new_contacts)]
     after = next((name for name, roles in named if ContactRoleKind.REPRESENTATIVE in roles), None)
-    names_other = change.new_contacts and any(contact.roles != (ContactRoleKind.INVOICING,) for contact in contacts)
-    names_other = names_other or (change.lists_enrolments and not change.only_fills and _find_lead(contacts))
+    adds_other = change.new_contacts and any(contact.roles != (ContactRoleKind.INVOICING,) for contact in contacts)
+    names_other = adds_other or (change.lists_enrolments and not change.only_fills and _find_lead(contacts))
 
     if before and after and before.id not in edited:
         label = _(ROLE_LABELS[ContactRoleKind.REPRESENTATIVE])

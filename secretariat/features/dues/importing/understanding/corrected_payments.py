@@ -33,7 +33,7 @@ def find_outdated_claims(
                 del claims[index]
                 break
 
-    outdated = {}
+    outdated: dict[int, RecordedPayment] = {}
     is_unpaid = ledger.sum_recorded(party_ids, account.year) < (account.price or ZERO)
     for correction in corrections:
         ranks = {
