@@ -55,7 +55,9 @@ from secretariat.formats.sandboxed_readers import open_list_file, open_table
 from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_all_text, extract_document_pages
 from secretariat.pdf.enclosures import insert_enclosures
+from secretariat.pdf.image_reduction import reduce_image_in_sandbox, reduce_paper_photo, reduce_paper_photo_in_sandbox
 from secretariat.pdf.page_rasterizer import render_pdf_page
+from secretariat.pdf.picture_page import render_picture_page
 from tests.helpers import bounce_samples, member_imports
 from tests.helpers.club import create_club
 from tests.helpers.discovery import (
@@ -104,7 +106,7 @@ LISTS: dict[str, Callable[[], bytes]] = {
     "xlsx": lambda: _build_workbook(".xlsx"),
     "ods": lambda: _build_workbook(".ods"),
     "xls": lambda: XLS,
-    "xml": SPREADSHEETML.encode,
+    "xml": SPREADSHEETML.replace("Montant", "Notes").encode,  # an import would ask what the amounts are
     "html": HTML.encode,
 }
 
@@ -343,12 +345,29 @@ def test_the_columns_of_a_damaged_statement_are_proposed_or_refused(tmp_path: Pa
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
-@covers_readers(secretariat.pdf.image_sanitizing.redraw_image_in_sandbox)
+@covers_readers(reduce_image_in_sandbox)
 def test_a_damaged_logo_is_redrawn_or_refused(app: Application, kind: str) -> None:
     create_association(app)
     buffer = io.BytesIO()
     Image.effect_noise((90, 60), 50).convert("RGB").save(buffer, kind)
     check_damaged_variants(kind, buffer.getvalue(), app.association.set_logo)
+
+
+@pytest.mark.parametrize("kind", ["PNG", "JPEG"])
+@covers_readers(secretariat.pdf.image_sanitizing.redraw_image_in_sandbox)
+def test_a_damaged_picture_is_printed_on_a_page_or_left_out(kind: str) -> None:
+    buffer = io.BytesIO()
+    Image.effect_noise((90, 60), 50).convert("RGB").save(buffer, kind)
+    assert render_picture_page(buffer.getvalue()).startswith(b"%PDF")
+    check_damaged_variants(kind, buffer.getvalue(), render_picture_page)
+
+
+@covers_readers(reduce_paper_photo_in_sandbox)
+def test_a_damaged_photo_of_a_paper_is_reduced_or_kept() -> None:
+    buffer = io.BytesIO()
+    Image.effect_noise((2600, 400), 50).save(buffer, "JPEG", quality=95)
+    assert len(reduce_paper_photo(buffer.getvalue())) < len(buffer.getvalue())
+    check_damaged_variants("JPEG", buffer.getvalue(), reduce_paper_photo)
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from itertools import combinations
 from typing import NamedTuple
 
@@ -110,7 +111,8 @@ def test_attendance_sheet_of_four_hundred_members_is_complete_without_overlappin
 
     for rank in range(MEMBERS):
         # The member and its representative are on the same page: the row was not split.
-        (page,) = [page for page in row_pages if f"Maxime Person{rank:03d}" in page]
+        # A holder of proxies is also named, in brackets, on the rows of those who gave them.
+        (page,) = [page for page in row_pages if re.search(rf"Maxime Person{rank:03d}(?!\))", page)]
         assert (f"{LONG_NAME} n° {rank}" if rank % 9 == 0 else f"Atelier {rank:03d}") in page
     assert any("Pouvoirs d’Atelier 004 et d’Atelier 005" in page for page in row_pages)
 

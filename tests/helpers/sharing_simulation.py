@@ -27,6 +27,7 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, NoReturn
 
+from sqlalchemy import insert
 from sqlalchemy.dialects import sqlite
 from sqlalchemy.schema import CreateTable
 
@@ -49,6 +50,7 @@ from secretariat.db.sharing.missing_actions import acknowledge_reports, list_mis
 from secretariat.db.sharing.shared_folder import SharedFolder
 from secretariat.db.sharing.sharing_links import resolve_link, start_sharing
 from secretariat.db.store import Store
+from secretariat.features.association.models import Association
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.rows import OutgoingMessage
@@ -63,7 +65,8 @@ STEPS = 36
 _SENDER = "bureau@example.org"
 _TABLES = (
     "journal_entry journal_change counter attachment mailing mailing_source message message_file"
-    " stored_mail_account association party party_merge membership contact erasure"
+    " stored_mail_account association party party_merge membership membership_state contact erasure"
+    " committee mandate signature"
 )
 _SCHEMA = [str(CreateTable(Base.metadata.tables[name]).compile(dialect=sqlite.dialect())) for name in _TABLES.split()]
 _FILE_EVENTS = {"open", "os.rename", "os.remove", "os.chmod", "os.mkdir", "sqlite3.connect", "shutil.copyfile"}
@@ -272,6 +275,10 @@ class History:
         create_database_file(first.local_file)
         with raw_connection(first.local_file, mode="rw") as connection:
             connection.executescript(";".join(["BEGIN", *_SCHEMA, "CREATE TABLE item (name TEXT)", "COMMIT"]))
+        engine = create_sqlite_engine(first.local_file)
+        with engine.begin() as creation:
+            creation.execute(insert(Association).values(id=1, name="Club"))  # sending reads who may sign
+        engine.dispose()
 
         first.write("creation")
         start_sharing(first.local_file, first.folder)

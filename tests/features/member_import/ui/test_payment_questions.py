@@ -114,7 +114,7 @@ def test_a_list_of_orders_shows_the_total_and_the_meaning_of_each_column_of_sums
     wizard = desk.open(build_members_list(ORDER._replace(members=members, gift=15), cancelled))
 
     assert [(column.header, column.total, column.meaning) for column in wizard.review_step.report.figure_columns] == [
-        ("Montant tarif", 240, "price"),
+        ("Montant tarif", 240, "fee"),
         ("Montant code promo", 20, "deduction"),
         ("Don supplémentaire", 15, "gift"),
     ]
