@@ -1,4 +1,4 @@
-"""Keep a restored or repaired file from giving a number that it holds, or that is on a legal paper.
+"""Keep a restored or repaired file from giving a number that it holds, or that may be on a paper.
 
 See docs/design/sharing.md#missing-actions.
 """
@@ -32,6 +32,8 @@ UNKNOWN_NUMBERS_MESSAGE = N_(
 
 # An invoice, a credit note or a tax receipt: its yearly series, which names its counter, then its rank.
 _LEGAL_NUMBER = re.compile(r"((?:FAC|AV|RF)-\d{4})-(\d+)")
+# The minute book is left out: its numbers follow the chain of seals that the file holds.
+_GIVEN_NUMBER = re.compile(r"((?:[A-Z]+|label)-\d{4}|(?:meeting|decision)-.+|member)-(\d{1,8})")
 _SERIAL_NUMBER = re.compile(r"([A-Z]+-\d{4}|(?:meeting|decision)-.+|register)-(\d+)")
 _READ_ERRORS = (OSError, sqlite3.Error, SecretariatError)
 
@@ -69,9 +71,10 @@ def _format_range(series: str, ranks: range) -> str:
 
 
 def skip_issued_numbers(file: Path, replaced: Path | None) -> SkippedNumbers:
-    """Raise the counters of a closed file past all its own numbers, and the legal ones of the file that it replaces.
+    """Raise the counters of a closed file past all its own numbers, and those of the file that it replaces.
 
     If ``replaced`` is None, missing or damaged, what this computer remembers of the association is used too.
+    Only the skipped legal numbers are returned, since their gaps must be explained.
     Raises ``InfrastructureError`` if ``file`` cannot be written.
     """
     issued, is_complete = _read_numbers(replaced) if replaced else ([], False)
@@ -82,7 +85,8 @@ def skip_issued_numbers(file: Path, replaced: Path | None) -> SkippedNumbers:
         # A repair may keep a document and lose its counter.
         own, _is_read = _read_numbers(file)
         last_ranks = _find_last_ranks([*issued, *own])
-        _raise_counters(file, _find_last_ranks(_read_other_numbers(file), _SERIAL_NUMBER) | last_ranks)
+        _raise_counters(file, _find_last_ranks([*_read_other_numbers(file), *own], _SERIAL_NUMBER))
+        _raise_counters(file, _find_last_ranks(issued, _GIVEN_NUMBER))
     except sqlite3.Error as error:
         raise translate_copy_error(error, file, file) from error
 
@@ -127,7 +131,8 @@ def _iter_remembered_numbers(file: Path) -> Iterator[str]:
     for log in folder.glob(f"*{SEEN_SUFFIX}"):
         path, actions = read_log(log)
         copies.append(Path(path))
-        yield from (record.number or "" for action in actions for record in action.to_action().records)
+        for record in (record for action in actions for record in action.to_action().records):
+            yield f"member-{record.number}" if record.table == "membership" else record.number or ""
 
     for copy in copies:
         with suppress_and_log("a former file cannot be identified", *_READ_ERRORS):

@@ -5,6 +5,7 @@ import sqlite3
 from contextlib import closing
 from datetime import datetime
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 
@@ -15,11 +16,15 @@ from secretariat.db.backups.repair import repair_file
 from secretariat.db.backups.verified_copy import copy_database
 from secretariat.db.checksum import ChecksumStatus, invalidate_checksum, verify_checksum, write_checksum
 from secretariat.db.store import Store
+from secretariat.db.table_copy import copy_tables
 from secretariat.features.gifts.models import TaxReceipt
 from secretariat.features.invoices.commands import CreditInvoice
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.models import Transaction
 from tests.helpers.cli.runner import Run
 from tests.helpers.encrypted_files import FILE_KINDS, copy_as
+from tests.helpers.families import add_person
+from tests.helpers.postgresql import execute_on
 from tests.helpers.services import gifts, invoices
 from tests.helpers.services.dues_letters_sample import create_debtors
 from tests.helpers.shared_association import Volunteer
@@ -151,12 +156,11 @@ def test_every_lost_counter_is_raised_past_the_numbers_in_the_file(demo: Path, t
         zero_counters(demo)
         repair_file(demo, now=NOW)
     else:
-        backup = Path(shutil.copy(demo, tmp_path / "backup.secretariat"))
-        with closing(sqlite3.connect(backup)) as connection, connection:
+        with closing(sqlite3.connect(demo)) as connection, connection:
             connection.execute("DELETE FROM counter")
-            invalidate_checksum(connection.execute, backup)
-        write_checksum(backup)
-        restore_backup(backup, demo, now=NOW)
+            invalidate_checksum(connection.execute, demo)
+        write_checksum(demo)
+        restore_backup(Path(shutil.copy(demo, tmp_path / "backup.secretariat")), demo, now=NOW)
 
     # « signed » is only a lock; the numbers of members and labels are compared with the file when they are given.
     numbering = {name: rank for name, rank in expected.items() if not name.startswith(("signed", "member", "label"))}
@@ -179,3 +183,50 @@ def test_a_repair_that_takes_the_counters_from_a_backup_skips_the_numbers_in_the
         receipt_id = gifts.issue(app, second_gift)
         with app.store.read() as unit:
             assert unit.session.get_one(TaxReceipt, receipt_id).number == "RF-2026-0002"
+
+
+@pytest.mark.parametrize("is_missing", [False, True], ids=["replaced", "only in the log"])
+def test_a_restore_skips_the_numbers_of_payments_and_members(file: Path, tmp_path: Path, is_missing: bool) -> None:
+    def take_numbers() -> set[str]:
+        app = open_as("Marie", file)
+        gifts.issue_new_receipt(app)
+        member_number = app.members.next_number()
+        add_person(app, "Zoé Neuve")
+        with app.store.read() as unit:
+            payment = unit.session.query(Transaction).order_by(Transaction.id.desc()).first()
+            assert payment is not None
+            numbers = {member_number, str(payment.number)}
+        assert app.store.check_integrity() == "ok"
+        app.close_without_backup()
+        return numbers
+
+    backup = Path(shutil.copy(file, tmp_path / "backup.secretariat"))
+    lost_numbers = take_numbers()
+    if is_missing:
+        file.unlink()
+
+    restore_backup(backup, file, now=NOW)
+
+    assert not take_numbers() & lost_numbers
+
+
+@pytest.mark.postgresql
+def test_a_restore_to_a_server_skips_the_numbers_of_the_former_database(file: Path, server: str, run: Run) -> None:
+    names = [f"numbers_{uuid4().hex}" for _index in range(2)]
+    former_url, new_url = (server.format(name=name) for name in names)
+    copy_tables(str(file), former_url)
+    app = Application(Store.open(former_url))
+    backup = app.backup_now().path
+    gifts.issue_new_receipt(app)
+    app.close_without_backup()
+
+    output = run("restore", backup, new_url).out
+
+    app = Application(Store.open(new_url))
+    number = gifts.issue_new_receipt(app)
+    app.close_without_backup()
+    for name in names:
+        execute_on(server.format(name="postgres"), f"DROP DATABASE {name} WITH (FORCE)")
+    assert number == "RF-2026-0002"
+    assert "RF-2026-0001" in output
+    assert UNKNOWN_NUMBERS not in output

@@ -50,7 +50,7 @@ class RestoreResult(NamedTuple):
 
 
 def restore_backup(source: Path, target: Path, *, now: datetime) -> RestoreResult:
-    """Replace a database with a backup, which skips the legal numbers issued since and repeats the erasures.
+    """Replace a database with a backup, which skips the numbers given since and repeats the erasures.
 
     An interruption leaves either the old file or the restored one. A protected file keeps its key.
 

@@ -184,9 +184,9 @@ def restore_database(context: CommandContext, arguments: Namespace) -> None:
     if is_server(arguments.source) or is_server(arguments.place):
         if is_server(arguments.source):
             _print_copy_report(_copy_tables(arguments.source, arguments.place))
+            echo(_(UNKNOWN_NUMBERS_MESSAGE))
         else:
             _restore_to_server(Path(arguments.source), arguments.place)
-        echo(_(UNKNOWN_NUMBERS_MESSAGE))
         return
     target = check_output_path(arguments.place)
     context.check_administration(target)
@@ -204,10 +204,10 @@ def restore_database(context: CommandContext, arguments: Namespace) -> None:
 def _restore_to_server(backup: Path, url: str) -> None:
     from secretariat.db.backups.server_restore import restore_to_server
 
-    report, erasures = restore_to_server(backup, url, now=read_system_time().astimezone(), progress=ConsoleProgress())
+    report, restored = restore_to_server(backup, url, now=read_system_time().astimezone(), progress=ConsoleProgress())
     _warn_of_lost_password(report)
     _print_copy_report(report)
-    for notice in erasures.list_notices():
+    for notice in restored.list_notices():
         echo(notice)
 
 

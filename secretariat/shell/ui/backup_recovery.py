@@ -70,9 +70,8 @@ def adopt_backup(window: Any, source: Path, *, leaves_sharing: bool = False) -> 
         file, restored = adopted
         window.settings.remember_file(str(file))
         message = _("You work in {file} from now on.", file=file)
-        numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
         show_restore_report(window, restored.list_notices())
-        notify = partial(window.context.notify, f"{message} {numbering_warning}", kind="warning")
+        notify = partial(window.context.notify, message, kind="warning")
         job = window.opening.open_target(str(file), leaves_sharing=leaves_sharing)
         job.finished.connect(lambda _opened: notify())
 

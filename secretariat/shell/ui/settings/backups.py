@@ -352,8 +352,7 @@ def _format_restore_warning(backup: Backup, state: _BackupsState) -> str:
         later_actions.append("…")
 
     action_list = "\n• ".join([_("Latest actions since then:"), *later_actions])
-    numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
-    return f"{text}\n\n{action_list}\n\n{numbering_warning}"
+    return f"{text}\n\n{action_list}"
 
 
 def _load_state(app: Application, _progress: Progress | None = None) -> _BackupsState:
