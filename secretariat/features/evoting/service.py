@@ -10,6 +10,7 @@ from secretariat.db.server_limits import wait_for_other_imports
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.evoting.former_totals import forget_former_totals
 from secretariat.features.evoting.queries import load_online_voting, load_voter_table
 from secretariat.features.evoting.rules.counting import BallotBox, FileCount, enter_totals
 from secretariat.features.evoting.rules.file_reading import VoteTable
@@ -69,6 +70,8 @@ class EvotingService(BaseService):
             for box in count.boxes:
                 _announce_new_count(unit, box.poll)
             decide_votes_again(unit, meeting)
+            for box in count.boxes:
+                forget_former_totals(unit, box.poll.vote_key)
             return count
 
     def remove_votes(self, meeting_id: int, vote_key: str, number: int = 1) -> None:

@@ -11,7 +11,7 @@ from secretariat.features.meetings.models.meetings import Attendance, Meeting, M
 from secretariat.features.meetings.models.proxies import Proxy
 from secretariat.features.meetings.models.voting import Candidate, Recusal, Resolution
 from secretariat.features.members.models import Contact, MembershipState
-from secretariat.hookspecs.database import effect, notice
+from secretariat.hookspecs.database import effect, notice, question
 
 
 @effect(FEATURE, follows=(Meeting, Mandate))
@@ -53,6 +53,14 @@ def settle_rules(unit: WriteUnit) -> None:
         settle_rules_that_now_matter(unit)
 
 
+@question(FEATURE, follows=(MeetingAgendaItem, Resolution, Candidate))
+def confirm_online_votes(unit: WriteUnit) -> None:
+    from secretariat.features.meetings.voting.imported_ballot_notices import confirm_changed_ballots
+
+    if unit.kind == "do":
+        confirm_changed_ballots(unit)
+
+
 @notice(FEATURE, follows=(Meeting, MembershipState, Contact))
 def report_convocations_and_proxies(unit: WriteUnit) -> Iterable[str]:
     from secretariat.features.meetings.proxies.change_notices import build_meetings_notices
@@ -60,7 +68,7 @@ def report_convocations_and_proxies(unit: WriteUnit) -> Iterable[str]:
     return build_meetings_notices(unit)
 
 
-@notice(FEATURE, follows=(MeetingAgendaItem, Resolution, Candidate, Recusal, Proxy, Attendance))
+@notice(FEATURE, follows=(Recusal, Proxy, Attendance))
 def report_online_votes(unit: WriteUnit) -> Iterable[str]:
     from secretariat.features.meetings.voting.imported_ballot_notices import iter_imported_ballot_notices
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -10,7 +11,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
+from secretariat.core.questions import answering
 from secretariat.db.change_feed import Changes
+from secretariat.db.change_journal import journal_change, unpack_row_values
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.models.meetings import Meeting
 from secretariat.features.meetings.models.voting import OnlineBox, OnlineVote, Resolution
@@ -270,28 +273,72 @@ def test_resolutions_are_not_offered_where_only_elections_are_voted_online(app: 
     assert not prepare_evoting(app, clock, advance_for_elections_only=True).polls
 
 
-def test_changing_a_text_after_an_import_gives_a_warning(
-    sample: EvotingSample, read_notices: Callable[[], str]
-) -> None:
-    record_first(sample, text="Le rapport est approuvé.")
+def test_a_text_that_was_voted_online_changes_only_if_the_user_keeps_the_votes(sample: EvotingSample) -> None:
+    record_first(sample, text="Le rapport est aprouvé.")
     sample.import_votes(HEADERS, "1;Pour")
 
-    record_first(sample, text="Le rapport est approuvé avec réserve.")
+    with pytest.raises(UserError, match="Retirez"):
+        record_first(sample, text="Le rapport est rejeté.")
+    with answering(lambda _question: False):
+        record_first(sample, text="Le rapport est approuvé.")
 
-    assert "ancien texte" in read_notices()
+    assert sample.read_totals()[0] == (1, 0, 0)
 
 
-def test_changing_the_candidates_after_an_import_gives_warnings(
-    sample: EvotingSample, read_notices: Callable[[], str]
+@pytest.mark.parametrize("is_added", [True, False], ids=["added", "withdrawn"])
+def test_the_candidates_of_an_online_vote_change_only_if_the_user_keeps_the_votes(
+    sample: EvotingSample, is_added: bool
 ) -> None:
     election = sample.add_election("Lucie Vannier", "Hugo Pelletan")
     sample.import_votes("Numéro;Hugo Pelletan", "1;x")
     lucie, hugo = election.candidates
+    changed = replace(election, candidates=(lucie, hugo, replace(hugo, person="Zoé Neuve")) if is_added else (lucie,))
+    asked: list[str] = []
 
-    sample.app.voting.record_election(replace(election, candidates=(lucie, replace(hugo, person="Zoé Neuve"))))
+    with pytest.raises(UserError, match="Retirez"), answering(lambda _question: True):
+        sample.app.voting.record_election(changed)
+    with answering(lambda question: bool(asked.append(question.text))):
+        sample.app.voting.record_election(changed)
 
-    assert "avant la candidature de Zoé Neuve" in read_notices()
-    assert "pour Hugo Pelletan ne sont plus comptés" in read_notices()
+    expected = "avant la candidature de Zoé Neuve" if is_added else "pour Hugo Pelletan ne sont plus comptés"
+    assert expected in asked[0]
+
+
+def read_journal_values(app: Application) -> str:
+    """Return the values that the journal holds, without the members' records."""
+    query = journal_change.select().where(journal_change.c.table_name.not_in(("party", "membership")))
+    with app.store.read() as unit:
+        rows = unit.session.execute(query).all()
+    return repr([(row.table_name, unpack_row_values(row.before), unpack_row_values(row.after)) for row in rows])
+
+
+@pytest.mark.parametrize("way", ["replaced", "removed", "undone"])
+@pytest.mark.parametrize("is_election", [False, True], ids=["resolution", "election"])
+def test_the_journal_does_not_tell_what_a_replaced_import_counted(
+    sample: EvotingSample, way: str, is_election: bool
+) -> None:
+    sample.attend(1)
+    if is_election:
+        election = sample.add_election("Lucie Vannier", "Hugo Pelletan", seats=1)
+        elect(sample, election, (1, (1, 0)))
+        key, headers, answer = (f"election {election.election_id}", "Numéro;Hugo Pelletan", "x")
+    else:
+        vote_in_room(sample, 1)
+        key, headers, answer = (f"vote {sample.first}", HEADERS, "Contre")
+    lines = [f"{number};{answer}" for number in (2, 3, 4)]
+    sample.import_votes(headers, *lines)
+    former_total = re.compile(r"'(against\w*|votes|\d+)': 3\b")
+    assert former_total.search(read_journal_values(sample.app))
+
+    if way == "removed":
+        sample.app.service(EvotingService).remove_votes(sample.meeting, key)
+    elif way == "undone":
+        sample.app.undo()
+    sample.import_votes(headers, lines[0])
+
+    assert not former_total.search(read_journal_values(sample.app))
+    with pytest.raises(UserError):
+        sample.app.undo()
 
 
 def test_withdrawing_a_proxy_that_voted_gives_a_warning_and_importing_again_corrects_it(

@@ -1,4 +1,4 @@
-"""Warn of the changes that affect the online votes already imported, since no vote can be taken out of a total."""
+"""Ask or warn about the changes that affect imported online votes, since no vote can be taken out of a total."""
 
 from __future__ import annotations
 
@@ -6,7 +6,9 @@ from collections.abc import Iterator
 
 from sqlalchemy import select
 
-from secretariat.core.i18n import _
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, obtains_consent
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.models.meetings import Attendance, Meeting, MeetingAgendaItem
@@ -17,23 +19,42 @@ from secretariat.features.meetings.queries.lapsed_online_votes import format_lap
 from secretariat.features.meetings.queries.online_voters import load_online_voters
 from secretariat.features.meetings.rules.online_voter import select_online_proxies
 from secretariat.features.meetings.rules.vote_keys import build_election_key, build_vote_key
-from secretariat.features.meetings.voting.changed_rows import list_inserted_rows
+from secretariat.features.meetings.voting.changed_rows import find_updated_rows, list_inserted_rows
 
 
-def iter_imported_ballot_notices(unit: WriteUnit) -> Iterator[str]:
-    """Yield notices about the texts, candidates, recusals and proxies that this action changed after an import."""
+def confirm_changed_ballots(unit: WriteUnit) -> None:
+    """Ask whether the online votes still count after this action changed what they answered.
+
+    Raises ``UserError`` unless somebody says that they do.
+    """
+    changes = list(_iter_ballot_changes(unit))
+    if not changes:
+        return
+
+    question = ActionQuestion(
+        title=_("Do the online votes still count?"),
+        text=" ".join((*changes, _("Keep them only if this does not change what members voted on."))),
+        proposed=_("Keep these votes"),
+        alternative=_("Do not save"),
+        highlights_alternative=True,
+        needs_consent=True,
+    )
+    if not obtains_consent(question):
+        raise UserError(N_("Nothing was changed. Remove the imported votes in “Online vote”, then try again."))
+
+
+def _iter_ballot_changes(unit: WriteUnit) -> Iterator[str]:
+    """Yield a sentence for each text or candidate that this action changed after an import."""
     session = unit.session
-    for resolution, former in _find_former_texts(unit).items():
-        has_changed = bool(former) and former.split() != resolution.text.split()
-        if has_changed and load_online_voters(session, build_vote_key(resolution.id)):
-            yield _(
-                "Votes were cast online on the former text of resolution {number}. If they no longer count, remove "
-                "them in “Online vote”.",
-                number=resolution.number,
-            )
+    changed = {row for row, text in _find_former_texts(unit).items() if text and text.split() != row.text.split()}
+    # Without a text, members voted on the title.
+    renamed = unit.load_existing(Resolution, find_updated_rows(unit, Resolution, Resolution.title.key))
+    for resolution in sorted(changed | {row for row in renamed if not row.text}, key=lambda row: row.id):
+        if load_online_voters(session, build_vote_key(resolution.id)):
+            yield _("Votes were cast online on the former text of resolution {number}.", number=resolution.number)
 
-    for candidate_id in unit.find_changed_rows(Candidate, Candidate.election_id.key, Candidate.withdrawn_at.key):
-        candidate = unit.get(Candidate, candidate_id)
+    changed_ids = unit.find_changed_rows(Candidate, Candidate.election_id.key, Candidate.withdrawn_at.key)
+    for candidate in unit.load_existing(Candidate, changed_ids):
         if not load_online_voters(session, build_election_key(candidate.election_id)):
             continue
         if candidate.withdrawn_at is None:
@@ -41,6 +62,10 @@ def iter_imported_ballot_notices(unit: WriteUnit) -> Iterator[str]:
         else:
             yield _("The votes cast online for {name} are no longer counted.", name=candidate.name)
 
+
+def iter_imported_ballot_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield notices about the recusals and proxies that this action changed after an import."""
+    session = unit.session
     stale_ids = _find_givers_of_lapsed_proxies(unit)
     for recusal in list_inserted_rows(unit, Recusal, Recusal.party_id.key):
         if recusal["party_id"] in load_online_voters(session, build_vote_key(recusal["resolution_id"])):
