@@ -74,14 +74,14 @@ def iter_former_values(session: Session, table: Table, ids: Collection[int]) -> 
             yield row_id, unpack_row_values(packed) or {}, changed_at
 
 
-def iter_updates_since(session: Session, table_name: str, since: datetime) -> Iterator[tuple[int, Values]]:
-    """Yield (row id, replaced values) for each update of a table journaled from an instant on, oldest first."""
+def iter_updates_since(session: Session, table_name: str, since: datetime) -> Iterator[tuple[int, Values, datetime]]:
+    """Yield (row id, replaced values, time) for each update of a table journaled from an instant on, oldest first."""
     change = journal_change.c
     query = (
-        select(change.first_id, change.before)
+        select(change.first_id, change.before, journal_entry.c.at)
         .join(journal_entry, journal_entry.c.id == change.entry_id)
         .where(change.table_name == table_name, change.operation == "update", journal_entry.c.at >= since)
         .order_by(change.id)
     )
-    for row_id, packed in session.execute(query).all():
-        yield row_id, unpack_row_values(packed) or {}
+    for row_id, packed, changed_at in session.execute(query).all():
+        yield row_id, unpack_row_values(packed) or {}, changed_at

@@ -9,6 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.questions import ChoiceQuestion, Choices, answering_choices
 from secretariat.features.annual_report.rules import ReportCard
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.members.commands import EditMember, SetHeadcount
@@ -98,3 +99,52 @@ def test_a_frozen_report_ignores_a_later_version_of_the_year_before(app: Applica
     app.annual_report.freeze(2025)
 
     assert app.annual_report.report(2026) == frozen
+
+
+MOVE = {"street": "2, rue Neuve", "postcode": "86000", "city": "Poitiers", "domains": ("Robotique",)}
+
+
+def edit_since(app: Application, party_id: int, answer: str | None, **fields: Any) -> None:
+    """Edit a member, and say from which year the change holds; None for a mistake."""
+
+    def choose(question: ChoiceQuestion) -> Choices:
+        return tuple(options.index(answer) if answer else None for _label, options in question.fields)
+
+    with answering_choices(choose):
+        edit(app, party_id, **fields)
+
+
+def list_counted(app: Application, year: int) -> list[str]:
+    return [*count(app, year, ReportCard.PLACES), *count(app, year, ReportCard.DOMAINS)]
+
+
+@pytest.mark.parametrize(("answer", "first_year"), [("2027", 2027), ("2026", 2026), (None, 2025)])
+def test_a_change_counts_from_the_year_that_the_user_gives(
+    app: Application, answer: str | None, first_year: int
+) -> None:
+    (firm,) = create_with_members(app, {"domains": ("Audit",)})
+
+    edit_since(app, firm, answer, **MOVE)
+
+    for year in (2025, 2026, 2027):
+        assert list_counted(app, year) == (["Vienne", "Robotique"] if year >= first_year else ["Deux-Sèvres", "Audit"])
+    app.undo()
+    assert list_counted(app, 2026) == ["Deux-Sèvres", "Audit"]
+
+
+def test_a_later_change_leaves_a_correction_in_the_past(app: Application, clock: FixedClock) -> None:
+    (firm,) = create_with_members(app, {"domains": ("Audit",)})
+    edit_since(app, firm, None, **MOVE)
+
+    clock.instant += timedelta(minutes=1)
+    edit_since(app, firm, "2027", street="3, rue Basse", postcode="16000", city="Angoulême", domains=("Conseil",))
+
+    assert list_counted(app, 2026) == ["Vienne", "Robotique"]
+
+
+def test_nothing_is_asked_if_no_past_year_depends_on_it(app: Application) -> None:
+    firm, newcomer = create_with_members(app, {}, {"joined_on": date(2027, 1, 2), "domains": ("Audit",)})
+
+    with answering_choices(lambda question: pytest.fail(question.title)):
+        edit(app, firm, street="2, rue Neuve", domains=("Audit",))
+        edit(app, newcomer, **MOVE)

@@ -12,6 +12,7 @@ from secretariat.db.id_chunks import chunk_ids
 from secretariat.db.journal_reading import iter_updates_since, load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.members.models import Guardianship, Party
+from secretariat.features.members.queries.backdated_changes import ADDRESS_KEY, load_backdating_times
 
 
 class FormerPlace(NamedTuple):
@@ -26,11 +27,15 @@ class FormerPlace(NamedTuple):
 def load_former_places(session: Session, day: date) -> dict[int, FormerPlace]:
     """Load by party id the addresses, at the end of a day, of those who have moved to another town since.
 
-    A move counts from the day on which it was entered. A town that was only filled in or corrected holds for the past.
+    A move counts from its entry, unless the user dated it back. A town that was only filled in or corrected holds for
+    the past.
     """
     since = _load_end_of_day(session, day)
     updates = []
-    for party_id, replaced in iter_updates_since(session, Party.__tablename__, since):
+    backdated_at = load_backdating_times(session, ADDRESS_KEY, day)
+    for party_id, replaced, changed_at in iter_updates_since(session, Party.__tablename__, since):
+        if party_id in backdated_at and changed_at <= backdated_at[party_id]:
+            continue
         if values := {name: replaced[name] or "" for name in FormerPlace._fields if name in replaced}:
             updates.append((party_id, values))
 
@@ -47,7 +52,7 @@ def load_former_places(session: Session, day: date) -> dict[int, FormerPlace]:
             continue
         after = places[party_id]
         before = after._replace(**values)
-        if _is_move(before, after):
+        if is_move(before, after):
             former_places[party_id] = before
         places[party_id] = before
     return former_places
@@ -89,7 +94,7 @@ def _load_former_guardian_ids(session: Session, since: datetime) -> dict[int, in
             guardian_ids[link_id] = values["guardian_id"]
 
     # Going back from today, the last guardian found is the one of that instant.
-    for link_id, replaced in reversed(list(iter_updates_since(session, table.name, since))):
+    for link_id, replaced, _changed_at in reversed(list(iter_updates_since(session, table.name, since))):
         if link_id in child_ids and replaced.get("guardian_id"):
             guardian_ids[link_id] = replaced["guardian_id"]
 
@@ -102,7 +107,7 @@ def _load_end_of_day(session: Session, day: date) -> datetime:
     return datetime.combine(day + timedelta(days=1), time.min, ZoneInfo(load_time_zone(session)))
 
 
-def _is_move(before: FormerPlace, after: FormerPlace) -> bool:
+def is_move(before: FormerPlace, after: FormerPlace) -> bool:
     """Return whether the town or département changed with the street or, where there was none, with the postcode."""
     if before.city in ("", after.city) and before.departement in ("", after.departement):
         return False

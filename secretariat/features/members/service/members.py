@@ -32,6 +32,7 @@ from secretariat.features.members.mutations.bulk_insert import (
     insert_members,
     make_person_member,
 )
+from secretariat.features.members.mutations.change_dates import ask_change_dates
 from secretariat.features.members.mutations.edit_member import (
     edit_parties,
     load_latest_membership,
@@ -204,7 +205,8 @@ class MembersService(ContactActions, HouseholdActions, CategoryAndCollegeActions
             for size in sizes:
                 set_size(unit, party.id, size.measure, size.count, size.counted_on)
             _add_tasks(unit, party.id, tasks)
-            unit.label(N_("Member {name} changed"), name=party.name)
+            dates = ask_change_dates(unit, party, self._today(unit))
+            unit.label(N_("Member {name} changed"), name=party.name, **dates)
 
     def toggle_member_kind(self, party_id: int, version: int | None = None) -> None:
         """Convert an organisation to a person or the reverse, since imported lists often get this wrong.
