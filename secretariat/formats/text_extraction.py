@@ -21,12 +21,18 @@ _MAX_NESTED_FILES = 10_000
 # closes a slide paragraph, cell or property
 _CELL = re.compile(rb"</(?:a:p|si|c|comment|(?:dc|cp|meta):[\w-]+)>")
 _OFFICE_PARTS = frozenset({"[Content_Types].xml", "word/document.xml", "content.xml"})
+# A thumbnail only shows the first page.
+_PICTURE_PART = re.compile(
+    r"(?!.*thumbnail).*(?:\.(?:png|jpe?g|gif|tiff?|bmp|[ew]mf|webp|svm)|ObjectReplacements/.+)", re.I
+)
+# in an old workbook, in RTF or in a web page
+_INLINE_PICTURE = re.compile(rb"\x89PNG\r\n|\xff\xd8\xff[\xe0\xe1]..(?:JFIF|Exif)|\{\\pict\b|data:image/", re.S)
 _MESSAGE = re.compile(rb"[\w-]+:")
 _THREE_MAIL_HEADERS = re.compile(rb"(?:[\w-]+: .*\r?\n(?:[ \t].*\r?\n)*){3}")
 
 
 class FileText(NamedTuple):
-    """Hold a file's text. It is not complete for an image, a scan, a PDF form, or a locked or damaged part."""
+    """Hold a file's text. It is not complete if the file has a picture, a PDF form, or a locked or damaged part."""
 
     text: str
     is_complete: bool
@@ -116,10 +122,11 @@ def stream_nested_texts(data: bytes) -> Iterator[FileText]:
         is_office = any(part_name in _OFFICE_PARTS for part_name, _part in nested)
         waiting += [(part_name, part, is_office) for part_name, part in nested]
         bytes_left -= sum(len(part or b"") for _name, part in nested)
-        # An archive is judged by its files. An office file is judged by its text, not by its fonts and logos.
+        # An archive is judged by its files. An office file is judged by its text and pictures, not by its fonts.
         is_archive = bool(nested) and not is_office and not _is_pdf(content)
         is_complete = is_unpacked and (is_read or is_archive or is_office_part)
-        yield FileText(_replace_surrogates(f"{name}\n{text}"), is_complete)
+        has_picture = is_office and any(_PICTURE_PART.fullmatch(part_name) for part_name, _part in nested)
+        yield FileText(_replace_surrogates(f"{name}\n{text}"), is_complete and not has_picture)
     yield FileText("", not waiting)
 
 
@@ -138,20 +145,26 @@ def _read_own_text(name: str, content: bytes) -> FileText:
         raw_pages = _extract_xml_pages(_CELL.sub(b"\n", content)) if name.endswith(".xml") else _iter_raw_pages(content)
         pages.extend(raw_pages)
         if _is_pdf(content):
-            is_read = all(map(str.strip, pages)) and not _has_pdf_form(content)
+            is_read = all(map(str.strip, pages)) and not _has_pdf_form_or_picture(content)
         else:
-            is_read = any(map(str.strip, pages))
+            has_picture = not content.startswith(ZIP_SIGNATURES) and _INLINE_PICTURE.search(content)
+            is_read = any(map(str.strip, pages)) and not has_picture
     except Exception:
         is_read = False
     return FileText("\n".join(pages), is_read)
 
 
-def _has_pdf_form(data: bytes) -> bool:
-    """Return whether a PDF has fields, whose answers are not in the text of its pages."""
+def _has_pdf_form_or_picture(data: bytes) -> bool:
+    """Return whether a PDF has fields or pictures, whose content is not in the text of its pages."""
     import pypdfium2
 
     with pypdfium2.PdfDocument(data) as document:
-        return bool(document.get_formtype())
+        if document.get_formtype():
+            return True
+        # The pictures of this program's papers are logos and signatures, or come from texts that erasure lists.
+        if document.get_metadata_value("Creator") == "Secrétariat":
+            return False
+        return any(True for page in document for _picture in page.get_objects([pypdfium2.raw.FPDF_PAGEOBJ_IMAGE]))
 
 
 def _iter_nested_files(data: bytes, bytes_left: int) -> Iterator[tuple[str, bytes | None]]:

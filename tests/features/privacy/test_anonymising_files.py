@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pypdfium2
 import pytest
+from PIL import Image
 from reportlab.pdfgen.canvas import Canvas
 from sqlalchemy import select
 
@@ -51,10 +52,12 @@ def person_ids(app: Application, firm: int) -> list[int]:
     return [party_id]
 
 
-def build_pdf(*pages: str, field: str = "", password: str | None = None) -> bytes:
+def build_pdf(*pages: str, field: str = "", password: str | None = None, has_picture: bool = False) -> bytes:
     canvas = Canvas(BytesIO(), encrypt=password)
     for text in pages:
         canvas.drawString(50, 700, text)
+        if has_picture:
+            canvas.drawInlineImage(Image.new("L", (8, 8)), 50, 500)
         if field:
             canvas.acroForm.textfield(value=field)
         canvas.showPage()
@@ -185,6 +188,10 @@ def test_unreadable_files_are_listed_and_never_deleted(app: Application, firm: i
         "scan.pdf": build_pdf("Page de garde", ""),  # the second page has no text
         "formulaire.pdf": build_pdf("Inscription", field=ADDRESS),
         "secret.pdf": build_pdf(ADDRESS, password="secret"),
+        "illustre.pdf": build_pdf("Liste", has_picture=True),
+        "illustre.docx": zipped({"word/document.xml": "Liste", "word/media/image1.png": b"\x89PNG"}),
+        "illustre.rtf": rb"{\rtf1 Liste {\pict\pngblip 89504e47}}",
+        "illustre.html": b'<p>Liste</p><img src="data:image/png;base64,iVBORw0K">',
         "ancien.doc": b"\xd0\xcf\x11\xe0\0",
         "lot.zip": zipped({"a.txt": "Bonjour", "b.pdf": "%PDF-"}),
     }
@@ -210,7 +217,9 @@ def test_a_readable_file_is_listed_and_deleted_only_if_it_holds_the_address(
     }
     clean = {
         "autre.pdf": build_pdf("Bonjour"),
-        "lettre.docx": zipped({"word/document.xml": "Bonjour", "word/styles.xml": "<a/>", "logo.png": b"\x89PNG"}),
+        "lettre.docx": zipped(
+            {"word/document.xml": "Bonjour", "word/styles.xml": "<a/>", "docProps/thumbnail.png": b"\x89PNG"}
+        ),
         "message.eml": b"From: a@b.example\nTo: c@d.example\nSubject: Bonjour\n\nMerci\n",
     }
     for name, content in (with_address | clean).items():
