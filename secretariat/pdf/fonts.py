@@ -1,16 +1,19 @@
-"""Load and measure the PDF fonts: Inter, with DejaVu Sans for the characters that Inter lacks."""
+"""Load and measure the PDF fonts: Inter, then DejaVu Sans, then the system's for Chinese, Japanese and Korean."""
 
 from __future__ import annotations
 
+import os
 import struct
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 from enum import Enum
 from functools import cache, lru_cache
 from itertools import groupby
+from pathlib import Path
 from threading import Lock
 from typing import TYPE_CHECKING, cast
-from unicodedata import category
+from unicodedata import category, east_asian_width
 
+from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.resources import resource_path
 
 if TYPE_CHECKING:
@@ -20,6 +23,16 @@ if TYPE_CHECKING:
 _OMITTABLE_CATEGORIES = frozenset({"So", "Sk", "Cc", "Cf", "Cn", "Co", "Mn"})
 # Replaces a letter that no font has, because PDF/A forbids showing the .notdef glyph.
 _BOX = "□"
+# These fonts are too large to ship. Only TrueType outlines can be embedded.
+_SYSTEM_FONTS = (
+    *(
+        Path(os.environ.get("WINDIR", "C:/Windows"), "Fonts", name)
+        for name in ("msyh.ttc", "simsun.ttc", "msgothic.ttc", "malgun.ttf")
+    ),
+    Path("/System/Library/Fonts/Supplemental/Arial Unicode.ttf"),
+    Path("/usr/share/fonts/truetype/droid/DroidSansFallbackFull.ttf"),
+    Path("/usr/share/fonts/truetype/wqy/wqy-microhei.ttc"),
+)
 _lock = Lock()
 subsetting_lock = Lock()
 
@@ -45,14 +58,15 @@ class Face(Enum):
 
 @cache
 def load_pdf_font(name: str) -> TTFont:
-    """Return a font, registering it on first use: a ``Face`` value, ``DejaVuSans`` or ``DejaVuSans-Bold``."""
+    """Return a font, registering it on first use: a ``Face`` value, its fallback, or the path of a system font."""
     from reportlab.pdfbase import pdfmetrics
     from reportlab.pdfbase.ttfonts import TTFont
 
     with _lock:
         if name not in pdfmetrics.getRegisteredFontNames():
             family = "inter" if name.startswith("Inter") else "dejavu"
-            new_font = TTFont(name, str(resource_path("fonts", family, f"{name}.ttf")))
+            file = Path(name) if Path(name) in _SYSTEM_FONTS else resource_path("fonts", family, f"{name}.ttf")
+            new_font = TTFont(name, str(file))
             new_font.face.makeSubset = _cache_subsets(new_font.face.makeSubset)
             pdfmetrics.registerFont(new_font)
         return pdfmetrics.getFont(name)
@@ -67,8 +81,25 @@ def _cache_subsets(make: Callable[[Sequence[int]], bytes]) -> Callable[[Sequence
 def find_font_name(character: str, face: Face) -> str:
     """Return the name of the registered font that draws a character."""
     code = ord(character)
-    # A letter that both fonts lack is drawn by the fallback as a box, so that the loss is visible.
-    return face.value if code in load_pdf_font(face.value).face.charToGlyph else face.fallback
+    if code in load_pdf_font(face.value).face.charToGlyph:
+        return face.value
+    # Other scripts join or reorder their letters, and would be misspelt if drawn one by one.
+    is_east_asian = east_asian_width(character) in "WFH" and category(character) not in _OMITTABLE_CATEGORIES
+    if is_east_asian and code not in load_pdf_font(face.fallback).face.charToGlyph:
+        for file in _SYSTEM_FONTS:
+            if code in _load_system_characters(file):
+                return str(file)
+    # A letter that every font lacks is drawn by the fallback as a box, so that the loss is visible.
+    return face.fallback
+
+
+@cache
+def _load_system_characters(file: Path) -> Container[int]:
+    """Return the codes that a system font draws; none if it is missing, damaged or may not be embedded."""
+    if file.is_file():
+        with suppress_and_log("a system font cannot be used", Exception):
+            return cast("Container[int]", load_pdf_font(str(file)).face.charToGlyph)
+    return ()
 
 
 def is_character_omitted(character: str, face: Face) -> bool:
