@@ -126,7 +126,9 @@ def test_the_yearly_review_erases_the_ticked_people_on_a_click_but_not_on_return
 def test_clicking_a_section_shows_it_and_gives_it_the_focus(demo_window: MainWindow, user: SimulatedUser) -> None:
     demo_window.go_to(PersonalDataRoute())
     dialog = activate_modal(demo_window)
-    for key, entry in dialog._buttons.items():
+    shown = {key: entry for key, entry in dialog._buttons.items() if entry.isVisible()}
+    assert dialog._buttons.keys() - shown.keys() <= {"classes", "kept_items"}  # these sections are hidden while empty
+    for key, entry in shown.items():
         user.click(entry)
         assert dialog.stack.currentWidget() is dialog.section(key)
     assert dialog.section("years").isAncestorOf(dialog.focusWidget())
