@@ -125,7 +125,7 @@ PAYMENT_LISTS = {
     ),
     "years of two figures": ("Cotis 26;Cotis 27", ["600;", ";300", "1200;"], "0 300 0"),
     "the running year behind an earlier one": ("Cotisation 2026;Cotisation", ["600;", ";300", "1200;"], "0 300 0"),
-    "amounts in words": ("Cotisation 2027;Payé", ["600;oui", "exonéré;oui", "à voir;non"], "600 0 0"),
+    "amounts in words": ("Cotisation 2027;Payé", ["600;oui", "exonéré;oui", ";non"], "600 0 0"),
     "words among amounts": ("Cotisation 2027", ["600", "payé", "12/01/2027"], "600 300 1200"),
     "instalments": ("Versement 1;Versement 2", ["200;400", "100;", ";"], "600 100 0"),
     "what is left to pay": ("Cotisation;Reste à payer", ["600;0", "300;300", "1200;200"], "600 0 1000"),

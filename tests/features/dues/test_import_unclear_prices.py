@@ -15,6 +15,7 @@ from tests.helpers.dues_sheets import create_school, format_dues, import_as_prop
     [
         ("Montant dû", "50", "#REF!"),
         ("Montant dû", "50", "5O"),
+        ("Montant dû", "50", "à voir"),
         ("Réduction", "10%", "moitié"),
         ("Piano", "x", "mardi"),
     ],
