@@ -19,6 +19,7 @@ _MEANS = re.compile(r"‹(?P<means>.*)›")
 _TERM = re.compile(rf"([^\d%]*?)(-? ?{_NUMBER})([^\d%]*)")
 _PRODUCT = re.compile(rf"(\D*?)({_NUMBER})(\D*?)(?:[x×*]|fois|(?<=[a-z.]) de) *({_NUMBER})(\D*)")
 _COUNT_ONLY = re.compile(r"\D*[1-9] ?(?:x|fois|ch\w*|vir\w*|pr\w*l\w*|e|er|eme)\b\D*|\D*\bx ?\d")
+_DURATION = re.compile(r"\D*(?:[1-9]|1[0-2]) ?(?:trim\w*|sem\w*|mois|seances?|cours|jours?|h|heures?)\b\D*")
 _BREAKDOWN = re.compile(r"(?<=\d) *(?:\(.*\d.*\)|en \d+ ?(?:x|fois|ch).*)$")
 _HEADER_PRICE = re.compile(rf"[ (:–-]*(?P<price>{_NUMBER}) ?(?:€|euros?\b)(?: ?/ ?an)?\)?", re.IGNORECASE)
 _SPREADSHEET_TEXT = re.compile(r"#div/0|err ?: ?\d|[.,]\d+e[-+]\d|\do+(?![a-z])")  # an error, « 6.050E+01 », « 6O »
@@ -98,7 +99,7 @@ def _parse_term(text: str) -> list[WrittenAmount]:
         return [WrittenAmount(amount, _join_words(before, between, after), day)] * int(count)
 
     term = _TERM.fullmatch(text)
-    if term is None or _COUNT_ONLY.fullmatch(text):  # « 3 chèques » is not 3 €
+    if term is None or _COUNT_ONLY.fullmatch(text) or _DURATION.fullmatch(text):  # « 3 chèques » is not 3 €
         return []
     before, number, after = term.groups()
     return [WrittenAmount(_parse_number(number), _join_words(before, after), day, cheque, means)]

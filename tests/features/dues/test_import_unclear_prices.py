@@ -18,6 +18,8 @@ from tests.helpers.dues_sheets import create_school, format_dues, import_as_prop
         ("Montant dû", "50", "à voir"),
         ("Réduction", "10%", "moitié"),
         ("Piano", "x", "mardi"),
+        ("Piano", "x", "1 trim. seulement"),
+        ("Piano", "x", "10 séances"),
     ],
 )
 def test_price_that_is_not_understood_is_refused(
