@@ -8,7 +8,7 @@ from secretariat.core.i18n import _, screen_language
 from secretariat.core.locale_formatting import format_year_containing
 from secretariat.core.questions import ChoiceQuestion, ask_choices
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_association
+from secretariat.features.association.queries import load_season_calendar
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.members.models import Membership, Party, PartyDomain
 from secretariat.features.members.queries.backdated_changes import ADDRESS_KEY, DOMAINS_KEY
@@ -29,8 +29,8 @@ def ask_change_dates(unit: WriteUnit, party: Party, today: date) -> dict[str, li
     if not fields:
         return {}
 
-    association = load_association(unit.session)
-    month = association.year_start_month if association.year_kind is MembershipYearKind.FIXED else 1
+    kind, start_month = load_season_calendar(unit.session)
+    month = start_month if kind is MembershipYearKind.FIXED else 1
     year = today.year - (today.month < month)
     starts = [date(year - rank, month, 1) for rank in range(_MAX_PAST_YEARS + 1)]
     joining_days = unit.session.scalars(
