@@ -9,6 +9,7 @@ import pytest
 
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
 from secretariat.core.questions import answering_choices
 from secretariat.core.roles import Role
 from secretariat.features.dues.commands import RecordPayment, StartSeason
@@ -310,12 +311,15 @@ def test_reimport_keeps_a_discount_that_was_changed_by_hand(club: Club) -> None:
     assert club.dues() == [(30, 0), (60, 0)]
 
 
-def test_discount_cells_are_parsed_or_reported(club: Club) -> None:
+def test_discount_cells_are_parsed_or_refused(club: Club) -> None:
+    with pytest.raises(UserError, match="2e enfant"):
+        club.import_list("Nom;Prénom;Réduction\nRoux;Léa;2e enfant\nFaure;Farid;15\n")
+
     report = club.import_list(
-        "Nom;Prénom;Réduction\nRoux;Léa;2e enfant\nBlanc;Bruno;-50% (arbitre)\nFaure;Farid;15\nHenry;Hana;0,1\n"
+        "Nom;Prénom;Réduction\nBlanc;Bruno;-50% (arbitre)\nFaure;Farid;15\nHenry;Hana;0,1\n"
         "Costa;Carla;20,00 € (étudiante, 2026-2027 seulement)\n"
     )
-    assert [len(line.warnings) for line in report.lines] == [1, 0, 0, 0, 0]
+    assert [len(line.warnings) for line in report.lines] == [0, 0, 0, 0]
     assert club.discounts() == [
         Discount(percent=50, reason="arbitre"),
         Discount(amount=Decimal(15)),

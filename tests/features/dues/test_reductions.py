@@ -134,6 +134,6 @@ def test_the_call_and_the_invoice_name_the_reduction(app: Application) -> None:
     due_ids = (app.dues.member_dues(young)[0].id,)
     issued = app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
     assert (
-        "Société créée il y a moins de 3 ans, −50 % 1 −300,00 €"
+        "Société créée il y a moins de 3 ans, −50 % 1 × −300,00 €"
         in read_letter_texts(app.service(InvoicesService).prepare_invoices(issued), young)[0]
     )

@@ -64,7 +64,7 @@ def read_xml_values(pdf: bytes, *paths: str) -> list[str]:
 def test_quantity_cannot_be_read_as_the_thousands_of_the_amount(app: Application, members: dict[str, int]) -> None:
     set_due_amount(app, due_of(app, members["Écume"]), 240, "jeune entreprise")
     (pdf,) = build_invoice_pdfs(app, *issue(app, members["Écume"], taxation=Taxation.VAT))
-    assert "1 \N{MULTIPLICATION SIGN} 200,00" in " ".join(extract_pdf_text(pdf).split())
+    assert "1 \N{MULTIPLICATION SIGN} 500,00" in " ".join(extract_pdf_text(pdf).split())
 
 
 def test_the_xml_has_the_figures_and_names_of_the_day_of_issue(app: Application, members: dict[str, int]) -> None:

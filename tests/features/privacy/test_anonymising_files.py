@@ -9,6 +9,7 @@ from pathlib import Path
 import pypdfium2
 import pytest
 from PIL import Image
+from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 from sqlalchemy import select
 
@@ -57,7 +58,7 @@ def build_pdf(*pages: str, field: str = "", password: str | None = None, has_pic
     for text in pages:
         canvas.drawString(50, 700, text)
         if has_picture:
-            canvas.drawInlineImage(Image.new("L", (8, 8)), 50, 500)
+            canvas.drawImage(ImageReader(Image.new("L", (8, 8))), 50, 500)
         if field:
             canvas.acroForm.textfield(value=field)
         canvas.showPage()
