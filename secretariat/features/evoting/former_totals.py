@@ -16,10 +16,13 @@ from secretariat.features.meetings.models.voting import (
 )
 from secretariat.features.meetings.rules.vote_keys import split_vote_key
 
-_TOTALS = frozenset((
-    "counts", "figures", "stated", "votes", "against", "abstentions",
-    "for_count", "against_count", "abstention_count", "ballot_count", "blank_count", "null_count",
+_TOTALS = frozenset(column.key for column in (
+    OnlineBox.counts, Resolution.figures, Resolution.stated,
+    VoteCount.for_count, VoteCount.against_count, VoteCount.abstention_count,
+    ElectionRound.ballot_count, ElectionRound.blank_count, ElectionRound.null_count,
+    CandidateVotes.votes, CandidateVotes.against, CandidateVotes.abstentions,
 ))  # fmt: skip
+"""The names of the columns that hold totals, in any table of a vote."""
 
 
 def forget_former_totals(unit: WriteUnit, vote_key: str) -> None:

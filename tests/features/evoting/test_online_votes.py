@@ -321,10 +321,14 @@ def test_the_journal_does_not_tell_what_a_replaced_import_counted(
     if is_election:
         election = sample.add_election("Lucie Vannier", "Hugo Pelletan", seats=1)
         elect(sample, election, (1, (1, 0)))
-        key, headers, answer = (f"election {election.election_id}", "Numéro;Hugo Pelletan", "x")
+        key = f"election {election.election_id}"
+        headers = "Numéro;Hugo Pelletan"
+        answer = "x"
     else:
         vote_in_room(sample, 1)
-        key, headers, answer = (f"vote {sample.first}", HEADERS, "Contre")
+        key = f"vote {sample.first}"
+        headers = HEADERS
+        answer = "Contre"
     lines = [f"{number};{answer}" for number in (2, 3, 4)]
     sample.import_votes(headers, *lines)
     former_total = re.compile(r"'(against\w*|votes|\d+)': 3\b")

@@ -41,7 +41,17 @@ _DailyAmounts = dict[tuple[int, date], dict[int, Decimal]]
 """Amounts by (party id, day), then by year."""
 
 
-_IDENTIFYING_COLUMNS = frozenset(("party_id", "amount", "method", "cheque_number", "paid_on", "reference"))
+_IDENTIFYING_COLUMNS = frozenset(
+    column.key
+    for column in (
+        Payment.party_id,
+        Payment.amount,
+        Payment.method,
+        Payment.cheque_number,
+        Payment.paid_on,
+        Payment.reference,
+    )
+)
 
 
 class _ImportedPayment(NamedTuple):

@@ -22,7 +22,7 @@ def load_backdating_times(session: Session, key: str, day: date) -> dict[int, da
     query = select(entry.at, entry.message_values).where(
         entry.kind == "do", entry.undone_by.is_(None), entry.message_values.contains(f'"{key}": [')
     )
-    times = {}
+    times: dict[int, datetime] = {}
     for entered_at, values in session.execute(query.order_by(entry.id)):
         since, *party_ids = json.loads(values)[key]
         if date.fromordinal(since) <= day:
