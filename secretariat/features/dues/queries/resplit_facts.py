@@ -26,7 +26,7 @@ _Key = tuple[str, int]
 
 
 class ResplitFacts(Struct, frozen=True, kw_only=True):
-    """What the split of one payment depends on.
+    """The records needed to split one payment again.
 
     ``other_debts`` are the places and sales that it may pay, and ``entered_first`` is as in
     :func:`load_shares_entered_first`.

@@ -108,7 +108,7 @@ def _resplit_in_order(unit: WriteUnit, payments: Sequence[Payment], edited: Paym
 
 
 class _NewSplit(Struct, frozen=True, kw_only=True):
-    """What a payment now pays: the ``kept`` splits, and ``parts`` by the id of a debt or of an expected due."""
+    """A payment's new allocation: its unchanged splits, and ``parts`` by the id of a debt or an expected due."""
 
     kept: Sequence[SplitDraft]
     parts: Mapping[int, Decimal]
