@@ -12,7 +12,7 @@ from pathlib import Path
 
 from secretariat.core.error_trace import suppress_and_log
 from secretariat.core.errors import SecretariatError
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.registry import import_models
 from secretariat.core.structs import Struct
@@ -25,10 +25,7 @@ from secretariat.db.journal_actions import list_legally_numbered_tables
 from secretariat.db.model_base import Base, Record
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.sharing.kept_versions import find_versions_folder
-
-UNKNOWN_NUMBERS_MESSAGE = N_(
-    "If you issued invoices or tax receipts since the backup, check that the next ones do not get the same numbers."
-)
+from secretariat.db.unchecked_numbers import UNCHECKED_MARKS
 
 # An invoice, a credit note or a tax receipt: its yearly series, which names its counter, then its rank.
 _LEGAL_NUMBER = re.compile(r"((?:FAC|AV|RF)-\d{4})-(\d+)")
@@ -42,26 +39,20 @@ _SET_COUNTER = "INSERT OR REPLACE INTO counter (series, next) VALUES (?, ?)"
 
 
 class SkippedNumbers(Struct, frozen=True):
-    """Hold the ranks that were skipped in each series; without ``is_complete``, others may have been issued."""
+    """Hold the ranks that were skipped in each series."""
 
     ranks: dict[str, range]
-    is_complete: bool
 
     def list_notices(self) -> list[str]:
-        """Return the sentences that the user must read; none if there was certainly nothing to skip."""
-        notices = []
-        if self.ranks:
-            numbers = format_list([_format_range(series, ranks) for series, ranks in self.ranks.items()])
-            notices.append(
-                _(
-                    "These numbers were already issued and will not be given again: {numbers}. Keep a copy of those"
-                    " documents, which are no longer in the file.",
-                    numbers=numbers,
-                )
-            )
-        if not self.is_complete:
-            notices.append(_(UNKNOWN_NUMBERS_MESSAGE))
-        return notices
+        """Return the sentences that the user must read; none if nothing was skipped."""
+        if not self.ranks:
+            return []
+        notice = _(
+            "These numbers were already issued and will not be given again: {numbers}. Keep a copy of those"
+            " documents, which are no longer in the file.",
+            numbers=format_list([_format_range(series, ranks) for series, ranks in self.ranks.items()]),
+        )
+        return [notice]
 
 
 def _format_range(series: str, ranks: range) -> str:
@@ -73,9 +64,9 @@ def _format_range(series: str, ranks: range) -> str:
 def skip_issued_numbers(file: Path, replaced: Path | None) -> SkippedNumbers:
     """Raise the counters of a closed file past all its own numbers, and those of the file that it replaces.
 
-    If ``replaced`` is None, missing or damaged, what this computer remembers of the association is used too.
-    Only the skipped legal numbers are returned, since their gaps must be explained.
-    Raises ``InfrastructureError`` if ``file`` cannot be written.
+    If ``replaced`` is None, missing or damaged, what this computer remembers of the association is used too, and
+    the next legal number of each kind waits for the user's word. Only the skipped legal numbers are returned, since
+    their gaps must be explained. Raises ``InfrastructureError`` if ``file`` cannot be written.
     """
     issued, is_complete = _read_numbers(replaced) if replaced else ([], False)
     try:
@@ -86,13 +77,14 @@ def skip_issued_numbers(file: Path, replaced: Path | None) -> SkippedNumbers:
         own, _is_read = _read_numbers(file)
         last_ranks = _find_last_ranks([*issued, *own])
         _raise_counters(file, _find_last_ranks([*_read_other_numbers(file), *own], _SERIAL_NUMBER))
-        _raise_counters(file, _find_last_ranks(issued, _GIVEN_NUMBER))
+        marks = {} if is_complete else dict.fromkeys(UNCHECKED_MARKS.values(), 1)
+        _raise_counters(file, _find_last_ranks(issued, _GIVEN_NUMBER) | marks)
     except sqlite3.Error as error:
         raise translate_copy_error(error, file, file) from error
 
     own_ranks = _find_last_ranks(own)
     skipped = {series: range(own_ranks.get(series, 0) + 1, last + 1) for series, last in sorted(last_ranks.items())}
-    return SkippedNumbers({series: ranks for series, ranks in skipped.items() if ranks}, is_complete)
+    return SkippedNumbers({series: ranks for series, ranks in skipped.items() if ranks})
 
 
 def _read_numbers(file: Path) -> tuple[list[str], bool]:

@@ -11,6 +11,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import read_system_time
+from secretariat.core.questions import answering, answering_choices
 from secretariat.db.backups.backup_restore import restore_backup
 from secretariat.db.backups.repair import repair_file
 from secretariat.db.backups.verified_copy import copy_database
@@ -33,7 +34,6 @@ from tests.helpers.versions import create_small_association, open_as
 pytestmark = pytest.mark.release
 
 NOW = datetime(2027, 6, 1, 12)
-UNKNOWN_NUMBERS = "pas les mêmes numéros"
 
 
 def issue_papers(app: Application, party_id: int) -> list[str]:
@@ -95,9 +95,9 @@ def test_the_restore_command_names_the_skipped_numbers_and_the_file_passes_its_c
 
     output = run("restore", backup, file).out
     assert "RF-2026-0002 à RF-2026-0003" in output
-    assert UNKNOWN_NUMBERS not in output
     assert verify_checksum(file) is ChecksumStatus.UNCHANGED
-    assert issue_and_close(file, 4) == ["RF-2026-0004"]
+    with answering(lambda question: pytest.fail(question.title)):
+        assert issue_and_close(file, 4) == ["RF-2026-0004"]
 
 
 def test_a_restore_that_skips_nothing_says_nothing_about_numbers(file: Path, run: Run, tmp_path: Path) -> None:
@@ -110,7 +110,7 @@ def test_a_restore_that_skips_nothing_says_nothing_about_numbers(file: Path, run
 
 @pytest.mark.parametrize("is_backed_up", [True, False], ids=["in a backup", "only in the log"])
 @pytest.mark.parametrize("is_missing", [False, True], ids=["unreadable", "missing"])
-def test_without_the_replaced_file_a_restore_skips_what_this_computer_remembers_and_warns(
+def test_without_the_replaced_file_a_restore_skips_what_this_computer_remembers_then_asks(
     file: Path, run: Run, tmp_path: Path, is_missing: bool, is_backed_up: bool
 ) -> None:
     backup = shutil.copy(file, tmp_path / "backup.secretariat")
@@ -126,8 +126,29 @@ def test_without_the_replaced_file_a_restore_skips_what_this_computer_remembers_
 
     output = run("restore", backup, file).out
     assert "RF-2026-0001" in output
-    assert UNKNOWN_NUMBERS in output
-    assert issue_and_close(file, 2) == ["RF-2026-0002"]
+    questions = []
+    with answering(questions.append):
+        assert issue_and_close(file, 2, 3) == ["RF-2026-0002", "RF-2026-0003"]
+    assert ["RF-2026-0002" in question.title for question in questions] == [True]
+
+
+def test_on_another_computer_each_kind_of_paper_goes_on_from_the_number_that_the_user_gives(
+    app: Application, tmp_path: Path
+) -> None:
+    members = create_debtors(app)
+    copy_database(app.store.file, tmp_path / "backup.secretariat")
+    file = tmp_path / "amis.secretariat"
+    restore_backup(tmp_path / "backup.secretariat", file, now=NOW)
+
+    def choose(question):
+        ((_label, numbers),) = question.fields
+        return (next(index for index, number in enumerate(numbers) if number.endswith("-0007")),)
+
+    with closing(Application(Store.open(file, clock=app.clock))) as restored:
+        with answering(lambda question: "-0001" in question.title), answering_choices(choose):
+            assert issue_papers(restored, members["Awa"]) == ["FAC-2027-0008", "AV-2027-0008", "RF-2027-0008"]
+        with answering(lambda question: pytest.fail(question.title)):
+            assert gifts.issue_new_receipt(restored, 20) == "RF-2027-0009"
 
 
 def test_a_restore_in_a_shared_folder_skips_the_numbers_of_a_colleagues_unseen_work(
@@ -229,4 +250,3 @@ def test_a_restore_to_a_server_skips_the_numbers_of_the_former_database(file: Pa
         execute_on(server.format(name="postgres"), f"DROP DATABASE {name} WITH (FORCE)")
     assert number == "RF-2026-0002"
     assert "RF-2026-0001" in output
-    assert UNKNOWN_NUMBERS not in output

@@ -11,6 +11,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.unchecked_numbers import take_legal_number
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.queries import (
@@ -97,7 +98,7 @@ def add_tax_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails,
         city=collapse_spaces(donor.city),
         country=collapse_spaces(donor.country),
         email=collapse_spaces(donor.email),
-        number=format_serial_number(series, unit.take_number(series)),
+        number=format_serial_number(series, take_legal_number(unit, series)),
         issued_on=today,
         amount=sum((gift.amount for gift in gifts), ZERO),
         party_id=party_id,

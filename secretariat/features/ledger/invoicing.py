@@ -15,6 +15,7 @@ from secretariat.core.money import Currency
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import RowChange
+from secretariat.db.unchecked_numbers import take_legal_number
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_association, load_currency, load_today
@@ -340,7 +341,7 @@ def add_invoices(unit: WriteUnit, series: str, items_by_invoice: Mapping[Invoice
         today = load_today(unit)
         association = load_association(unit.session)
         yearly_series = f"{series}-{today.year}"
-        for rank, invoice in enumerate(new, start=unit.take_number(yearly_series, len(new))):
+        for rank, invoice in enumerate(new, start=take_legal_number(unit, yearly_series, len(new))):
             invoice.number = format_serial_number(yearly_series, rank)
             invoice.issued_on = today
             invoice.due_on = invoice.due_on or today

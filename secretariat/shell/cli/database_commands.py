@@ -179,12 +179,10 @@ def restore_database(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.db.backups.backup_discovery import OLD_COMPUTER_WARNING
     from secretariat.db.backups.backup_restore import restore_backup
     from secretariat.db.engines import is_server
-    from secretariat.db.legal_numbers import UNKNOWN_NUMBERS_MESSAGE
 
     if is_server(arguments.source) or is_server(arguments.place):
         if is_server(arguments.source):
             _print_copy_report(_copy_tables(arguments.source, arguments.place))
-            echo(_(UNKNOWN_NUMBERS_MESSAGE))
         else:
             _restore_to_server(Path(arguments.source), arguments.place)
         return
