@@ -122,6 +122,26 @@ def test_yes_takes_the_proposed_kind_and_price_but_lowers_no_due(run: Run, tmp_p
     assert "25,00" in run(*database, "debts").out
 
 
+@pytest.mark.parametrize(("option", "is_changed"), [("--change-dues", True), ("--no-change-dues", False)])
+def test_a_list_that_changes_a_paid_due_is_imported_only_with_an_answer(
+    run: Run, tmp_path: Path, option: str, is_changed: bool
+) -> None:
+    database = _create_club(run, tmp_path)
+    source = tmp_path / "liste.csv"
+    command = (*database, "members", "import", source)
+    source.write_text("Nom;Prénom;Tarif\nRoux;Léa;Jeune\n", encoding="utf-8")
+    run(*command)
+    run(*database, "dues", "pay", "0001", "50", "--method", "cash")
+    source.write_text("Nom;Prénom;Tarif\nRoux;Léa;Adulte\nBrun;Max;Jeune\n", encoding="utf-8")
+
+    unanswered = run("--yes", *command)
+    assert (unanswered.code, option in unanswered.err) == (1, True)
+    assert "Brun" not in run(*database, "members", "list").out
+
+    assert run(*command, option).code == 0
+    assert ("Roux" in run(*database, "debts").out) is is_changed
+
+
 def test_question_of_a_form_is_listed_with_the_option_that_answers_it(run: Run, tmp_path: Path) -> None:
     database = _create_club(run, tmp_path)
     source = tmp_path / "liste.csv"

@@ -1,4 +1,4 @@
-"""Import a list of members as a user who, when asked, chooses the first rate, no instalments, and a deposit.
+"""Import a list as a user who, when asked, chooses the first rate, no instalments and a deposit, and keeps paid dues.
 
 The functions take the arguments of the service's methods. Call the service itself to test these questions.
 """
@@ -9,7 +9,12 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.member_import.commands import ImportMembers
-from secretariat.features.member_import.errors import UnchosenRateError, UnknownDepositError, UnknownInstalmentsError
+from secretariat.features.member_import.errors import (
+    ProtectedDuesError,
+    UnchosenRateError,
+    UnknownDepositError,
+    UnknownInstalmentsError,
+)
 from secretariat.features.member_import.rows import ImportAnswers, ImportReport
 
 
@@ -35,6 +40,8 @@ def _answer(attempt: Callable[[ImportAnswers], ImportReport], answers: ImportAns
         report = attempt(answers)
     except UnknownInstalmentsError:
         return _answer(attempt, replace(answers, payments=replace(answers.payments, has_instalments=False)))
+    except ProtectedDuesError:
+        return _answer(attempt, replace(answers, changes_protected_dues=False))
     except UnknownDepositError as error:
         rate = str(error.values["rate"])
         if rate in answers.full_prices:

@@ -55,3 +55,7 @@ class UnpricedSeasonError(UserError):
 
 class LoweredDuesError(UserError):
     """Online orders lower existing dues, and the user has not said whether they should."""
+
+
+class ProtectedDuesError(UserError):
+    """Raised when a list changes dues that were requested or paid, and the user has not said whether it should."""

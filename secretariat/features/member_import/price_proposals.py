@@ -159,12 +159,17 @@ class PriceProposals:
         counts = [sum(fees) for (key, _family), fees in self._has_fee.items() if key == rate_key and len(fees) > 1]
         return counts.count(1) > max(len(counts) / 2, 1)
 
-    def _is_shared(self, name: str, rate_key: str) -> bool:
-        """Return whether a rate has a name such as « Couple », and about one amount for two lines or more."""
-        if not _HOUSEHOLD_NAME.search(normalize(name)):
-            return False
+    def _is_shared(self, name: str, rate_key: str) -> bool | None:
+        """Return whether a rate has a name such as « Couple », and about one amount for two lines or more.
 
+        Returns None if only its name or only its amounts suggest that a household pays it once.
+        """
         families = [lines for (key, _family), lines in self._has_amount.items() if key == rate_key]
         counts = [sum(lines) for lines in families]
         blank_count = sum(lines.count(False) for lines in families)
-        return blank_count > sum(counts) / 2 and counts.count(1) > sum(count > 1 for count in counts)
+        if not blank_count or sum(count > 1 for count in counts) >= max(counts.count(1), 1):
+            return False
+
+        is_named = bool(_HOUSEHOLD_NAME.search(normalize(name)))
+        has_one_for_two = blank_count > sum(counts) / 2 > 0
+        return is_named if is_named == has_one_for_two else None

@@ -65,7 +65,7 @@ class RateQuestion(Struct, frozen=True, kw_only=True):
     """Hold a rate that ``count`` lines name and that the association does not have, or such an activity.
 
     ``proposed_amount`` is what most of those lines are asked; there is none with ``has_varying_price``.
-    ``is_per_household`` means that the list charges it once per family.
+    ``is_per_household`` means that the list charges it once per family; it is None if the list leaves that open.
     """
 
     name: str
@@ -73,7 +73,7 @@ class RateQuestion(Struct, frozen=True, kw_only=True):
     answer: RateAnswer | None = None
     proposed_amount: Decimal | None = None
     has_varying_price: bool = False
-    is_per_household: bool = False
+    is_per_household: bool | None = False
     is_supplement: bool = False
 
 
@@ -228,8 +228,8 @@ class ImportAnswers:
     """Starting year of the season that the user named, for which all are enrolled; None means the running one."""
     takes_family_discount: bool = True
     """Whether the family discount that explains the list's amounts is the association's."""
-    changes_protected_dues: bool = False
-    """Whether dues that were called, invoiced or paid follow the list too."""
+    changes_protected_dues: bool | None = None
+    """Whether dues that were called, invoiced or paid follow the list too. Nothing is saved until that is known."""
     lowers_dues: bool | None = None
     """Whether the other dues that the list lowers follow it. They stay until the user has answered."""
     alternatives: Dictionary[ActionQuestion, bool] = field(default_factory=dict)

@@ -63,6 +63,16 @@ def format_totals_detail(report: ImportReport) -> str:
     return join_details(*parts)
 
 
+def format_protected_question(changes: Sequence[str]) -> str:
+    """Ask whether dues that were requested or paid follow a list. ``changes`` has a phrase for each."""
+    return ngettext(
+        "{count} due that was requested or paid would change ({first}). This season or from the next?",
+        "{count} dues that were requested or paid would change ({first}, etc.). This season or from the next?",
+        len(changes),
+        first=changes[0],
+    )
+
+
 def format_lowering_question(dues: Sequence[LoweredDue], currency: str) -> str:
     """Ask whether existing dues are lowered, with the total and the first of them."""
     return ngettext(

@@ -10,6 +10,7 @@ from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.questions import answering
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import CallDues
 from secretariat.features.dues.models import Due
@@ -128,4 +129,17 @@ def test_mail_goes_to_those_whom_the_new_list_names_in_place_of_others(app, writ
     assert load_recipients(app) == expected
 
     member_imports.import_file(app, write(ANNE, LUC))  # last year's list again
+    assert load_recipients(app) == expected
+
+
+@pytest.mark.parametrize(("replaces", "expected"), [(True, ["max", "eva"]), (False, ["anne", "luc"])])
+def test_a_plain_list_of_contacts_asks_once_whether_they_replace_the_former_ones(app, write, replaces, expected):
+    lines = ("Alto;Max;Moulin;Gérant;max@alto.example", "Alto;Eva;Dumas;Comptable;eva@alto.example")
+    path = write(*lines, header="Société;Prénom;Nom;Fonction;Mail")
+
+    (question,) = member_imports.import_file(app, path, dry_run=True).form_questions
+    with answering(lambda asked: pytest.fail(asked.title)):
+        member_imports.import_file(app, path, answers=ImportAnswers(alternatives={question: replaces}))
+
+    assert question.needs_consent
     assert load_recipients(app) == expected

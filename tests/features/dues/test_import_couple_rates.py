@@ -34,11 +34,14 @@ def preview(app: Application, lines: str, answers: ImportAnswers | None = None) 
         ("Blin;Luc et Eve;Couple;310\n", True),
         ("Blin;Luc;Couple;155\nBlin;Eve;Couple;155\n", False),
         ("Blin;Luc;Couple;155\nBlin;Eve;Couple;155\nSol;Léa;Couple;\nSol;Max;Couple;\n", False),
-        ("Blin;Luc;Enfant;90\nBlin;Eve;Enfant;\n", False),
+        ("Blin;Luc;Enfant;90\nBlin;Eve;Enfant;90\n", False),
+        ("Blin;Luc;Enfant;90\nBlin;Eve;Enfant;\n", None),
+        (PARTNERS.replace("Couple", "2 personnes"), None),
+        ("Blin;Luc;Famille;\nBlin;Eve;Famille;\n", None),
     ],
 )
-def test_couple_rate_with_one_amount_for_two_is_proposed_per_household(
-    app: Application, lines: str, is_per_household: bool
+def test_who_pays_a_rate_is_proposed_only_if_its_name_and_its_amounts_agree(
+    app: Application, lines: str, is_per_household: bool | None
 ) -> None:
     questions = {question.name: question.is_per_household for question in preview(app, lines).rate_questions}
     assert questions.pop("Individuel") is False

@@ -403,7 +403,7 @@ class ImportReviewStep(QWidget):
             takes_family_discount=self.season.family.answer.value(),
             lowers_dues=self.season.lowered.answer.value(),
             alternatives=self.form_questions.answers(),
-            changes_protected_dues=bool(self.season.protected.answer.value()),
+            changes_protected_dues=self.season.protected.answer.value(),
         )
 
     def forget_answers(self) -> None:

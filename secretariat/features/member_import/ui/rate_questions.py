@@ -57,6 +57,7 @@ class ImportRateRow(QWidget):
             self.rate.setAccessibleName(_("Activity for “{name}”", name=self.name))
         else:
             self.payer.addItem(_("per household"), True)
+        self.payer.setPlaceholderText(_("Choose…"))
         self.payer.setAccessibleName(_("Per person or per household"))
 
         for widget, width in ((self.rate, 180), (self.amount, 90), (self.payer, 140)):
@@ -76,13 +77,13 @@ class ImportRateRow(QWidget):
         with QSignalBlocker(self):
             self.rate.set_value(_NEW_SUPPLEMENT if question.is_supplement else _NEW_RATE)
             self.amount.set_value(question.proposed_amount)
-            self.payer.set_value(question.is_per_household)
+            self.payer.setCurrentIndex(self.payer.findData(question.is_per_household))
         self.is_edited = False  # filling the fields has set it
 
     def copy_answer(self, other: ImportRateRow) -> None:
         self.rate.set_value(other.rate.value())
         self.amount.set_value(other.amount.value())
-        self.payer.set_value(other.payer.value())
+        self.payer.setCurrentIndex(other.payer.currentIndex())
 
     @property
     def _is_new(self) -> bool:
@@ -95,10 +96,10 @@ class ImportRateRow(QWidget):
         self.changed.emit()
 
     def answer(self) -> RateAnswer | None:
-        """Return the answer, or None while a new rate has no valid amount."""
+        """Return the answer, or None while a new rate has no valid amount or no payer."""
         if not self._is_new:
             return RateAnswer(name=self.rate.value())
-        if (amount := self.amount.value()) is None or amount < 0:
+        if (amount := self.amount.value()) is None or amount < 0 or self.payer.currentIndex() < 0:
             return None
         name, _price = split_priced_name(self.name[:1].upper() + self.name[1:])
         return RateAnswer(
@@ -185,6 +186,9 @@ class ImportRateQuestions(QuestionRowsPanel):
         for rate_row in self.rows:
             other = rows.get((rate_row.rate.value(), rate_row.is_activity))
             is_circular = other is not None and other.rate.value() == rate_row.name
+            if rate_row.answer() is None and rate_row.amount.value() is not None and rate_row.payer.currentIndex() < 0:
+                rate_row.payer.setFocus()
+                return _("Say whether the rate “{name}” is paid per person or per household.", name=rate_row.name)
             if rate_row.answer() is None or is_circular:
                 rate_row.amount.setFocus()
                 if rate_row.is_activity:

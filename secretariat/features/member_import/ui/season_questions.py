@@ -6,10 +6,14 @@ from typing import NamedTuple
 
 from PySide6.QtCore import QSignalBlocker, Signal
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _
 from secretariat.features.member_import.list_kinds import ListedTax, ListKind
 from secretariat.features.member_import.rows import ImportReport, TaxQuestion
-from secretariat.features.member_import.text import format_list_kind, format_lowering_question
+from secretariat.features.member_import.text import (
+    format_list_kind,
+    format_lowering_question,
+    format_protected_question,
+)
 from secretariat.features.member_import.ui.question_rows import ImportChoiceRow
 from secretariat.ui.widgets.layout_containers import Panel
 
@@ -124,13 +128,7 @@ class ImportSeasonQuestions(Panel):
         self.family.ask(family.format(discount=summary.family_discount) if summary.family_discount else "")
 
         changes = summary.protected_changes
-        protected = ngettext(
-            "{count} due that was requested or paid would change ({first}). This season or from the next?",
-            "{count} dues that were requested or paid would change ({first}, etc.). This season or from the next?",
-            len(changes),
-            first=changes[0] if changes else "",
-        )
-        self.protected.ask(protected if changes else "")
+        self.protected.ask(format_protected_question(changes) if changes else "")
         self.protected.setToolTip("\n".join(changes))
 
         lowered = summary.lowered_dues

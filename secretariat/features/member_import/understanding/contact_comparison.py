@@ -8,8 +8,9 @@ from itertools import product
 from typing import Any
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, screen_language
 from secretariat.core.name_comparison import is_named_in, is_same_name
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key, normalize, split_words
 from secretariat.features.member_import.imported_value_hashes import CONTACT_VALUE_KEYS
 from secretariat.features.member_import.rows import Difference
@@ -114,6 +115,20 @@ def _format_contact_label(key: str, name: str) -> str:
     return _("{field} of {name}", field=title, name=name)
 
 
+@screen_language()
+def _replaces_contacts(change: MemberImportUpdate) -> bool:
+    """Return whether a list's contacts replace those of earlier lists, asking unless it is a season's list."""
+    question = ActionQuestion(
+        title=_("Do the contacts on this list replace the former ones?"),
+        text=_("For some members, it names somebody else than the person who gets their letters or their invoices."),
+        proposed=_("No, add them"),
+        alternative=_("Yes, replace them"),
+        has_default=False,
+        needs_consent=True,
+    )
+    return change.lists_enrolments or chooses_alternative(question)
+
+
 def _find_accountant(change: MemberImportUpdate) -> ContactRow | None:
     """Return the stored contact who receives the invoices, unless the line takes that role from her."""
     roles = {row.id: edits["roles"] for row, edits in change.contacts if "roles" in edits}
@@ -124,7 +139,7 @@ def _find_accountant(change: MemberImportUpdate) -> ContactRow | None:
 def _replace_accountant(change: MemberImportUpdate, contacts: Sequence[NewContact]) -> None:
     """Take the invoices from a contact who is not among a line's ``contacts``, if it names somebody else for them.
 
-    As for the representative, that takes the user's word, or a season's list and somebody whom an earlier list named.
+    As for the representative, that takes the user's word, or somebody whom an earlier list named.
     """
     before = _find_accountant(change)
     after = next((contact for contact in contacts if ContactRoleKind.INVOICING in contact.roles), None)
@@ -141,7 +156,7 @@ def _replace_accountant(change: MemberImportUpdate, contacts: Sequence[NewContac
     if row := _find_contact(after, change.member.contacts):
         was_removed = ContactRoleKind.INVOICING not in row.roles
         was_removed &= change.was_imported(after.name, "roles", after.roles)
-    if was_removed or not (change.prefers_file or (change.lists_enrolments and change.was_imported(before.name))):
+    if was_removed or not (change.prefers_file or (change.was_imported(before.name) and _replaces_contacts(change))):
         change.is_held = True
         return
 
@@ -286,7 +301,7 @@ def _find_lead(contacts: Sequence[NewContact]) -> NewContact | None:
 def _find_successor(change: MemberImportUpdate, contacts: Sequence[NewContact]) -> NewContact | None:
     """Return the contact who takes the place of a representative who has left, or is not among a line's ``contacts``.
 
-    Unless the user says so, that takes a season's list, and a representative whom an earlier list had named.
+    Unless the user says so, that takes a representative whom an earlier list had named.
     """
     people = change.member.contacts
     before = _find_representative(people)
@@ -301,9 +316,11 @@ def _find_successor(change: MemberImportUpdate, contacts: Sequence[NewContact]) 
     is_accountant = ContactRoleKind.INVOICING in lead.roles
     is_accountant |= row is not None and is_accounts_function(lead.function or row.function)
     was_removed = change.was_imported(lead.name, "roles", (ContactRoleKind.REPRESENTATIVE,))
-    if is_accountant or was_removed or not change.lists_enrolments:
+    if is_accountant or was_removed:
         return None
-    return lead if before is None or change.was_imported(before.name) else None
+    if before is None:
+        return lead if change.lists_enrolments else None
+    return lead if change.was_imported(before.name) and _replaces_contacts(change) else None
 
 
 def _promote(change: MemberImportUpdate, contact: NewContact) -> NewContact:

@@ -29,6 +29,7 @@ from secretariat.features.member_import.errors import (
     NoNameColumnError,
     NotMemberListError,
     OnlinePaymentsListError,
+    ProtectedDuesError,
     TicketListError,
     UnchosenRateError,
     UndatedPaymentsError,
@@ -52,6 +53,7 @@ _HOUSEHOLD_WORDS = ("household", "foyer")
 _PAYER_WORDS = ("", "person", "personne", *_HOUSEHOLD_WORDS)
 _OPTION_HINTS: dict[type[UserError], str] = {
     LoweredDuesError: N_("{refusal} Add --lower-dues or --no-lower-dues."),
+    ProtectedDuesError: N_("{refusal} Add --change-dues or --no-change-dues."),
     UnknownTaxError: N_("{refusal} Add --tax included, --tax excluded or --tax only-in-payments."),
 }
 
@@ -117,8 +119,8 @@ def add_import_command(members: Subparsers) -> None:
     import_parser.add_argument("--no-dues", action="store_false", dest="dues", help=_("do not import the payments"))
     lower_help = _("lower the existing dues for which the list gives less, or keep their amounts")
     import_parser.add_argument("--lower-dues", action=BooleanOptionalAction, help=lower_help)
-    change_help = _("change the dues that the list contradicts, also those that were requested or paid")
-    import_parser.add_argument("--change-dues", action="store_true", help=change_help)
+    change_help = _("change the requested or paid dues that the list contradicts, or keep them this season")
+    import_parser.add_argument("--change-dues", action=BooleanOptionalAction, help=change_help)
     other_help = _("give its second answer to the question that --dry-run lists under this number")
     import_parser.add_argument("--alternative", action="append", default=[], type=int, metavar="N", help=other_help)
 
@@ -172,7 +174,7 @@ def _run_import(context: CommandContext, arguments: Namespace, answers: ImportAn
     except UnknownListKindError as error:
         message = N_("{refusal} Add --kind payments or --kind enrolments.")
         raise UnknownListKindError(message, refusal=error) from error
-    except (LoweredDuesError, UnknownTaxError) as error:
+    except (LoweredDuesError, ProtectedDuesError, UnknownTaxError) as error:
         raise type(error)(_OPTION_HINTS[type(error)], refusal=error) from error
     except UnchosenRateError as error:
         message = N_("{refusal} Add --default-rate with one of: {choices}.")
@@ -250,7 +252,7 @@ def _accept_prices(questions: Sequence[RateQuestion]) -> dict[str, RateAnswer]:
             is_supplement=question.is_supplement,
         )
         for question in questions
-        if question.answer is None and question.proposed_amount is not None
+        if question.answer is None and question.proposed_amount is not None and question.is_per_household is not None
     }
 
 
@@ -310,7 +312,7 @@ def _echo_import_counts(report: ImportReport, arguments: Namespace) -> None:
 
 def _echo_import_problems(report: ImportReport, answers: ImportAnswers) -> None:
     """Print an import's problems, unanswered questions and skipped duplicates on the error output."""
-    from secretariat.features.member_import.text import format_lowering_question
+    from secretariat.features.member_import.text import format_lowering_question, format_protected_question
     from secretariat.importing.figure_columns import format_open_figures
 
     for problem in report.problems():
@@ -322,6 +324,8 @@ def _echo_import_problems(report: ImportReport, answers: ImportAnswers) -> None:
     if (unrated := report.default_rate_question) and unrated.answer is None:
         message = _("{refusal} Add --default-rate with one of: {choices}.")
         echo_error(message.format(refusal=unrated.text, choices=", ".join(unrated.choices)))
+    if (changes := report.season.protected_changes) and answers.changes_protected_dues is None:
+        echo_error(_(_OPTION_HINTS[ProtectedDuesError], refusal=format_protected_question(changes)))
     if untaxed := report.season.open_tax_question:
         echo_error(_(_OPTION_HINTS[UnknownTaxError], refusal=untaxed.text))
     if report.is_kind_open:
@@ -462,10 +466,7 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
             )
 
     if season.protected_changes and not arguments.change_dues:
-        yield _(
-            "These dues stay as they are, unless you add --change-dues: {changes}.",
-            changes=", ".join(season.protected_changes),
-        )
+        yield _("The list gives other amounts for these dues: {changes}.", changes=", ".join(season.protected_changes))
 
     for column in report.figure_columns:
         for choice in column.choices:

@@ -79,7 +79,7 @@ class ListedEnrolments:
             self.warnings[lines[0].position].append(warning)
         elif due.needs_approval and not self._is_approved(due):
             self.protected_changes.append(self._format_change(names, due.before, due.total))
-            is_accepted = self._answers.changes_protected_dues
+            is_accepted = bool(self._answers.changes_protected_dues)
             if not is_accepted:
                 self._warn_of_kept_amount(lines[0], due.total, due.before)
         elif due.total is not None and due.total < before:
