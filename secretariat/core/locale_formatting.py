@@ -32,8 +32,7 @@ _FRACTIONS = {
     Fraction(1, 20): N_("one twentieth"),
     Fraction(1): N_("the whole"),
 }
-# Statutes give these shares as percentages, and nobody would recognise 30 % in « 3/10 ».
-_PERCENTAGES = frozenset(Fraction(percent, 100) for percent in (15, 30, 35, 40, 70))
+_FIFTHS = (Fraction(3, 5), Fraction(4, 5))  # majorities, which statutes write as fractions
 
 
 @retranslatable
@@ -243,10 +242,10 @@ def format_iban(text: str) -> str:
 
 def format_fraction(fraction: Fraction) -> str:
     """Spell out a common fraction, e.g. « deux tiers »; write any other like « 30 % » or « 3/5 »."""
-    if fraction in _PERCENTAGES:
-        return format_percent(fraction)
-    label = _FRACTIONS.get(fraction)
-    return _(label) if label else str(fraction)
+    if label := _FRACTIONS.get(fraction):
+        return _(label)
+    # Nobody would recognise 30 % in « 3/10 ».
+    return format_percent(fraction) if 100 % fraction.denominator == 0 and fraction not in _FIFTHS else str(fraction)
 
 
 def _format_day(date: date) -> str:

@@ -133,9 +133,20 @@ SIMPLE_MAJORITY = (None, True)
 NO_PROXIES = (False, UNSPECIFIED)
 
 _DAYS = (*range(1, 61), 90)
-SHARES = ("1/20", "1/10", "3/20", "1/6", "1/5", "1/4", "3/10", "1/3", "7/20", "2/5", "1/2", "3/5", "2/3", "7/10", "3/4")
-_SPECIAL_QUORUMS = (*((share, False) for share in SHARES), ("1/2", True))
-_MAJORITIES = (("1/2", True), *((share, False) for share in ("3/5", "2/3", "3/4", "1/1", "1/4")))
+_USUAL_SHARES = ("1/20", "1/10", "1/5", "1/4", "1/3", "1/2", "3/5", "2/3", "3/4")
+_PERCENTAGES = (str(Fraction(percent, 100)) for percent in range(1, 100))
+_RARE_SHARES = ("1/8", "1/7", "1/6", *(share for share in _PERCENTAGES if share not in _USUAL_SHARES))
+SHARES = (*_USUAL_SHARES, *_RARE_SHARES)
+_SPECIAL_QUORUMS = (
+    *((share, False) for share in _USUAL_SHARES),
+    ("1/2", True),
+    *((share, False) for share in _RARE_SHARES),
+)
+_MAJORITIES = (
+    ("1/2", True),
+    *((share, False) for share in ("3/5", "2/3", "3/4", "1/1", "1/4")),
+    *((share, False) for share in _RARE_SHARES if Fraction(share) > Fraction(1, 2)),
+)
 _MAJORITY_BASES = {
     "expressed": N_("votes cast"),
     "present_and_represented": N_("members present or represented"),
@@ -172,7 +183,13 @@ DUES_DAY = _build_choice(
 )
 QUORUM = _build_blank(
     "quorum quorum_is_strict quorum_plus_one",
-    (NO_QUORUM, *((share, False, False) for share in SHARES), ("1/2", True, False), ("1/2", True, True)),
+    (
+        NO_QUORUM,
+        *((share, False, False) for share in _USUAL_SHARES),
+        ("1/2", True, False),
+        ("1/2", True, True),
+        *((share, False, False) for share in _RARE_SHARES),
+    ),
     _format_quorum,
 )
 QUORUM_BASE = _build_choice(

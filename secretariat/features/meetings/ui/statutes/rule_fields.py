@@ -20,7 +20,7 @@ _MAX_CLAUSE_LENGTH = 300  # The clause must fit in a box on every convocation.
 _CHOICES: dict[ParameterType, tuple[Any, ...]] = {
     ParameterType.YES_NO: (True, False),
     ParameterType.LIMIT: (NO_LIMIT, *range(101), *range(105, 501, 5), 1000),
-    ParameterType.FRACTION: (NO_LIMIT, *SHARES, "1/1"),
+    ParameterType.FRACTION: (NO_LIMIT, "1/1", *SHARES),
 }
 
 
