@@ -1,4 +1,4 @@
-"""Ask whether the officers who have left the association stay in office, before a paper certifies them (CA-10)."""
+"""Ask whether officers who leave the association stay in office, at once and before a paper certifies them (CA-10)."""
 
 from __future__ import annotations
 
@@ -12,11 +12,15 @@ from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.questions import ChoiceQuestion, ask_choices
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.queries.committee_readers import load_departure_reasons
 from secretariat.features.committees.queries.officers import load_officer_mandates, select_held
 from secretariat.features.committees.rows import MandateRow
+from secretariat.features.members.queries.departures import MemberDepartures
+
+_Departures = list[tuple[MandateRow, Reason]]
 
 
 def settle_departed_officers(unit: WriteUnit, day: date, *, stay: bool | None = None) -> None:
@@ -25,18 +29,36 @@ def settle_departed_officers(unit: WriteUnit, day: date, *, stay: bool | None = 
     ``stay`` answers for all of them. Without it, raises ``UserError`` if nobody can be asked.
     """
     departures = _load_unsettled_departures(unit.session, day)
-    holders = {row.person_id: (row.person, reason) for row, reason in departures}
-    if not holders:
-        return
+    person_ids = [row.person_id for row, _reason in departures]
+    stays_by_person = _ask_who_stays(departures, day) if stay is None else dict.fromkeys(person_ids, stay)
+    if stays_by_person is None:
+        refusal = N_("Some officers have left the association: {names}. Add --departed stay or --departed leave.")
+        raise UserError(refusal, names=format_list(list(dict.fromkeys(row.person for row, _reason in departures))))
+    _write_answers(unit, departures, stays_by_person, confirmed_on=day, ended_on=day)
 
-    answers = _ask_who_stays(list(holders.values()), day) if stay is None else [stay] * len(holders)
-    stays_by_person = dict(zip(holders, answers, strict=True))
+
+def ask_about_leaving_officers(unit: WriteUnit, leavers: MemberDepartures) -> None:
+    """Ask whether the officers among those whom an action makes leave stay. Without an answer, papers ask later."""
+    today = load_today(unit)
+    departures = [
+        (row, reason)
+        for row, reason in _load_unsettled_departures(unit.session, today)
+        if not leavers.members.isdisjoint((row.person_id, row.organisation_id))
+        or (row.person_id, row.organisation_id) in leavers.contacts
+    ]
+    if stays_by_person := _ask_who_stays(departures, leavers.on):
+        _write_answers(unit, departures, stays_by_person, confirmed_on=today, ended_on=leavers.on)
+
+
+def _write_answers(
+    unit: WriteUnit, departures: _Departures, stays_by_person: dict[int, bool], *, confirmed_on: date, ended_on: date
+) -> None:
     for row, _reason in departures:
         mandate = unit.get(Mandate, row.id)
         if stays_by_person[row.person_id]:
-            mandate.confirmed_on = day
+            mandate.confirmed_on = confirmed_on
         else:
-            mandate.ended_on = day
+            mandate.ended_on = max(ended_on, row.starts_on)
     unit.session.flush()
 
 
@@ -47,7 +69,7 @@ def settle_before_certifying(store: Store, day: date, *, stay: bool | None = Non
             settle_departed_officers(unit, day, stay=stay)
 
 
-def _load_unsettled_departures(session: Session, day: date) -> list[tuple[MandateRow, Reason]]:
+def _load_unsettled_departures(session: Session, day: date) -> _Departures:
     """Load the mandates held at the end of a day whose holder has left since they began or were last confirmed."""
     held = select_held(load_officer_mandates(session, day), day)
     reasons = load_departure_reasons(session, held, day) if held else {}
@@ -60,17 +82,17 @@ def _load_unsettled_departures(session: Session, day: date) -> list[tuple[Mandat
 
 
 @screen_language()
-def _ask_who_stays(holders: list[tuple[str, Reason]], day: date) -> list[bool]:
-    """Ask whether each ``(name, departure)`` stays. Raises ``UserError`` if nobody can be asked."""
-    options = (_("Stays in office"),)
+def _ask_who_stays(departures: _Departures, day: date) -> dict[int, bool] | None:
+    """Ask whether each holder stays or leaves office on a day. Returns None if nobody can be asked."""
+    holders = {row.person_id: f"{row.person} {_(message, **values)}" for row, (message, values) in departures}
+    if not holders:
+        return {}
+
     question = ChoiceQuestion(
         title=_("Do these people stay in office?"),
-        text=_("The list of officers for the prefecture will follow your answer."),
-        fields=tuple((f"{name} {_(message, **values)}", options) for name, (message, values) in holders),
+        text=_("Signatures and the list of officers for the prefecture will follow your answer."),
+        fields=tuple((holder, (_("Stays in office"),)) for holder in holders.values()),
         no_choice=_("Leaves office on {date}", date=format_date(day)),
     )
     choices = ask_choices(question)
-    if choices is None:
-        refusal = N_("Some officers have left the association: {names}. Add --departed stay or --departed leave.")
-        raise UserError(refusal, names=format_list([name for name, _reason in holders]))
-    return [choice is not None for choice in choices]
+    return None if choices is None else {id_: choice is not None for id_, choice in zip(holders, choices, strict=True)}

@@ -74,3 +74,22 @@ def test_the_answer_given_at_an_election_is_not_asked_again(club):
     finish_minutes(club, club.meeting_id)
 
     assert "Étienne" in club.officers(club.day)
+
+
+@pytest.mark.parametrize("stays", [False, True])
+def test_recording_the_departure_asks_at_once_and_not_again(club, stays):
+    with answering_choices(lambda question: (0 if stays else None,) * len(question.fields)):
+        record_departure(club)
+
+    assert ("Étienne" in club.officers(club.left_on + timedelta(days=1))) is stays
+    assert club.changes_to_declare() == ([] if stays else [club.left_on])
+    finish_minutes(club, club.meeting_id)
+
+
+def test_undoing_the_departure_gives_the_seat_back(club):
+    with answering_choices(lambda _question: (None,)):
+        record_departure(club)
+        assert "Étienne" not in club.officers()
+        club.app.undo()
+
+    assert "Étienne" in club.officers()
