@@ -8,6 +8,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.questions import answering
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
@@ -82,6 +83,23 @@ def test_without_prices_those_missing_from_the_list_of_the_season_have_not_renew
         import_names(app, tmp_path / "d.csv", "Blanc", "Colin", "Roux", "Weber")
         assert app.meetings.unrenewed_names(autumn) == ("Claire Dumas", "Claire Petit")
         assert len(app.meetings.unlisted_ids()) == 2
+
+
+@pytest.mark.parametrize(("have_left", "voter_count"), [(True, 4), (False, 6)])
+def test_without_prices_the_roll_is_frozen_only_once_it_is_known_whether_the_unlisted_have_left(
+    app: Application, tmp_path: Path, have_left: bool, voter_count: int
+) -> None:
+    create_club(app, ())
+    import_names(app, tmp_path / "a.csv", "Amar", "Blanc", "Colin", "Dumas", "Petit")
+    questions = []
+
+    with on_day(app, date(2027, 11, 5)), answering(lambda question: questions.append(question) or have_left):
+        import_names(app, tmp_path / "b.csv", "Amar", "Blanc", "Colin", "Roux")
+        meeting_id = app.meetings.save_meeting(build_assembly(held_on=app.today))
+        app.meetings.freeze_roll(meeting_id)
+
+        assert len(app.meetings.roll(meeting_id).entries) == voter_count
+    assert ["Claire Dumas et Claire Petit" in question.text for question in questions] == [True]
 
 
 def leave_and_come_back(app: Application, party_id: int, category_id: int) -> None:

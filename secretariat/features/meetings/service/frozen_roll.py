@@ -33,6 +33,7 @@ from secretariat.features.meetings.rules.electoral_roll import (
     compare_rolls,
 )
 from secretariat.features.meetings.service.seated_guests import seat_guests
+from secretariat.features.meetings.service.unlisted_members import settle_unlisted_members
 from secretariat.features.meetings.text.roll_update import build_update_question
 
 
@@ -48,6 +49,8 @@ def ensure_frozen_roll(unit: WriteUnit, meeting: Meeting, today: date) -> Roll:
     if roll := load_roll_record(unit.session, meeting.id):
         return roll
 
+    if meeting.kind in ASSEMBLIES:
+        settle_unlisted_members(unit, meeting, today)
     detail = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
     if meeting.kind in ASSEMBLIES:
         # Replies noted in advance carry the votes of an earlier forecast.

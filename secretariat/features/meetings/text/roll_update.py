@@ -60,6 +60,20 @@ def build_payment_question(names: Sequence[str]) -> ActionQuestion:
     )
 
 
+@screen_language()
+def build_unlisted_question(names: Sequence[str]) -> ActionQuestion:
+    """Build the question about those who are on no list of the season. Its alternative states that they have left."""
+    text = _("These people are on no list of this season. As long as they are members, they count for the quorum.")
+    return ActionQuestion(
+        title=_("Are they still members?"),
+        text=f"{text}\n\n{format_list(_shorten(names))}",
+        proposed=_("They are still members"),
+        alternative=_("They left with the last season"),
+        has_default=False,
+        needs_consent=True,
+    )
+
+
 def _shorten(texts: Sequence[str]) -> list[str]:
     if len(texts) <= _MAX_LISTED:
         return list(texts)
