@@ -13,7 +13,9 @@ from secretariat.core.questions import ChoiceQuestion, Choices, answering_choice
 from secretariat.features.annual_report.rules import ReportCard
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.members.commands import EditMember, SetHeadcount
+from secretariat.features.members.queries.former_places import load_former_guardian_towns
 from tests.helpers.backdating import on_day
+from tests.helpers.families import add_person
 from tests.helpers.services.report_sample import create_with_members
 
 pytestmark = pytest.mark.both_databases
@@ -148,3 +150,20 @@ def test_nothing_is_asked_if_no_past_year_depends_on_it(app: Application) -> Non
     with answering_choices(lambda question: pytest.fail(question.title)):
         edit(app, firm, street="2, rue Neuve", domains=("Audit",))
         edit(app, newcomer, **MOVE)
+
+
+@pytest.mark.parametrize(("answer", "town"), [(None, "Poitiers"), ("2026", "Poitiers"), ("2027", "Niort")])
+def test_another_guardian_counts_from_the_year_that_the_user_gives(
+    app: Application, answer: str | None, town: str
+) -> None:
+    create_with_members(app)
+    mother = add_person(app, "Anne Roy", postcode="79000", city="Niort", joined_on=date(2027, 1, 2))
+    father = add_person(app, "Marc Roy", postcode="86000", city="Poitiers", joined_on=date(2027, 1, 2))
+    with on_day(app, date(2026, 3, 1)):
+        dates = {"born_on": date(2018, 1, 1), "joined_on": date(2025, 1, 1)}
+        child = add_person(app, "Léa Roy", street="", postcode="", city="", guardian=mother, **dates)
+
+    edit_since(app, child, answer, guardian=father)
+
+    with app.store.read() as unit:
+        assert load_former_guardian_towns(unit.session, date(2026, 12, 31)).get(child, "Poitiers") == town

@@ -10,7 +10,7 @@ from secretariat.core.questions import ChoiceQuestion, ask_choices
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_season_calendar
 from secretariat.features.association.rules import MembershipYearKind
-from secretariat.features.members.models import Membership, Party, PartyDomain
+from secretariat.features.members.models import Guardianship, Membership, Party, PartyDomain
 from secretariat.features.members.queries.backdated_changes import ADDRESS_KEY, DOMAINS_KEY
 from secretariat.features.members.queries.former_places import FormerPlace, is_move
 
@@ -22,7 +22,7 @@ def ask_change_dates(unit: WriteUnit, party: Party, today: date) -> dict[str, li
     """Return the journal values that date back what this action changed. Without an answer, it counts from today."""
     unit.session.flush()
     fields = {}
-    if mover_ids := _list_mover_ids(unit):
+    if mover_ids := [*_list_mover_ids(unit), *([party.id] if _follows_other_guardian(unit, party) else ())]:
         fields[ADDRESS_KEY] = (_("New address since"), mover_ids)
     if _has_changed_domains(unit, party):
         fields[DOMAINS_KEY] = (_("New domains since"), [party.id])
@@ -65,6 +65,21 @@ def _list_mover_ids(unit: WriteUnit) -> list[int]:
         if is_move(place._replace(**{name: before[name] or "" for name in place._fields if name in before}), place):
             mover_ids.append(party_id)
     return mover_ids
+
+
+def _follows_other_guardian(unit: WriteUnit, child: Party) -> bool:
+    """Return whether this action changed the town of a child who has none of her own, by replacing her guardian."""
+    changes = list(unit.find_changed_rows(Guardianship, "guardian_id").values())
+    changes += [(change.before, {}) for change in unit.find_deleted_rows(Guardianship)]
+    deleted_towns = {change.first_id: (change.before or {}).get("city") for change in unit.find_deleted_rows(Party)}
+
+    def get_town(link: dict[str, int]) -> str:
+        guardian_id = link.get("guardian_id")
+        if guardian_id is None or guardian_id in deleted_towns:
+            return deleted_towns.get(guardian_id or 0) or ""
+        return unit.get(Party, guardian_id).city
+
+    return not child.city and any(get_town(before) not in ("", get_town(after)) for before, after in changes)
 
 
 def _has_changed_domains(unit: WriteUnit, party: Party) -> bool:

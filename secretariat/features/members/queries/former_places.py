@@ -61,9 +61,9 @@ def load_former_places(session: Session, day: date) -> dict[int, FormerPlace]:
 def load_former_guardian_towns(session: Session, day: date) -> dict[int, str]:
     """Load by child the town of her guardian at the end of a day, if that guardian was replaced or removed since.
 
-    A change counts from the day on which it was entered, like a move. The town is empty if it is not known.
+    Like a move, a change counts from its entry, unless the user dated it back. The town is empty if it is not known.
     """
-    guardian_ids = _load_former_guardian_ids(session, _load_end_of_day(session, day))
+    guardian_ids = _load_former_guardian_ids(session, day)
     if not guardian_ids:
         return {}
 
@@ -83,19 +83,26 @@ def load_former_guardian_towns(session: Session, day: date) -> dict[int, str]:
     return towns
 
 
-def _load_former_guardian_ids(session: Session, since: datetime) -> dict[int, int]:
-    """Load by child the guardian whom she had at an instant, if that link was changed or deleted since."""
+def _load_former_guardian_ids(session: Session, day: date) -> dict[int, int]:
+    """Load by child the guardian whom she had at the end of a day, if that link was changed or deleted since."""
+    since = _load_end_of_day(session, day)
+    backdated_at = load_backdating_times(session, ADDRESS_KEY, day)
+
+    def is_later(child_id: int, changed_at: datetime) -> bool:
+        return child_id not in backdated_at or changed_at > backdated_at[child_id]
+
     table = Guardianship.metadata.tables[Guardianship.__tablename__]
     child_ids = dict(session.execute(select(Guardianship.id, Guardianship.minor_id)).all())  # by link
     guardian_ids = {}  # by link
     for link_id, (values, deleted_at) in load_deleted_rows(session, table).items():
         if deleted_at >= since and values.get("minor_id") and values.get("guardian_id"):
             child_ids[link_id] = values["minor_id"]
-            guardian_ids[link_id] = values["guardian_id"]
+            if is_later(values["minor_id"], deleted_at):
+                guardian_ids[link_id] = values["guardian_id"]
 
     # Going back from today, the last guardian found is the one of that instant.
-    for link_id, replaced, _changed_at in reversed(list(iter_updates_since(session, table.name, since))):
-        if link_id in child_ids and replaced.get("guardian_id"):
+    for link_id, replaced, changed_at in reversed(list(iter_updates_since(session, table.name, since))):
+        if link_id in child_ids and replaced.get("guardian_id") and is_later(child_ids[link_id], changed_at):
             guardian_ids[link_id] = replaced["guardian_id"]
 
     inserted_at = load_insertion_times(session, table.name, guardian_ids)
