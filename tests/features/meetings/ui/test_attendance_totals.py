@@ -105,7 +105,8 @@ def test_an_ordinary_assembly_with_an_election_takes_few_gestures(page: Meetings
     for line, name in enumerate(("Anne Allain", "Claire Caron", "Bruno Barbier")):
         counting_user.fill(**{f"person_{line}": name})
         counting_user.press("Down", "Return")  # « Ajouter », as the file does not know them
-    counting_user.click_button("Enregistrer")
+    counting_user.click_button("Continuer")
+    counting_user.click_button("Enregistrer")  # the table of the board
 
     # Finish the minutes, and confirm.
     counting_user.click_button("Terminer")
