@@ -1,3 +1,3 @@
 """Secrétariat, a desktop program for the administration of French associations."""
 
-__version__ = "2.0.0"
+__version__ = "2.1.0"
