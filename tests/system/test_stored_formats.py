@@ -179,7 +179,7 @@ def select_report_totals(revision: str, report: dict[str, Any]) -> Any:
 
 
 def test_every_released_format_is_stored() -> None:
-    assert {name[-4:] for name in NAMES} >= {"0004", "0026", "0041", "0048", "0062", "0096"}
+    assert {name[-4:] for name in NAMES} >= {"0004", "0026", "0041", "0048", "0062", "0096", "0122"}
 
 
 @pytest.mark.parametrize("name", NAMES)

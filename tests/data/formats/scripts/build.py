@@ -17,6 +17,7 @@ import member_steps
 import network_steps  # noqa: F401
 import money_steps
 import meeting_steps
+import later_steps
 
 # isort: on
 from old_version import REVISION, OldVersion, find
@@ -45,6 +46,8 @@ def build_cluster(old: OldVersion) -> None:
 def build_club(old: OldVersion) -> None:
     find("build_demo")(old.app, profile="club")
     member_steps.describe_association(old)
+    if REVISION >= "0122":
+        later_steps.change_classes(old)
     old.do("lock", date(2026, 8, 31))
 
 

@@ -10,13 +10,13 @@ from old_version import REVISION, OldVersion, find
 from samples import make_pdf, typed
 from step_list import step
 
-AGENDA_ITEMS = "meeting_agenda_item" if REVISION == "0096" else "agenda_item"
+AGENDA_ITEMS = "meeting_agenda_item" if REVISION >= "0096" else "agenda_item"
 OFFICERS = {"chaired_by": "Dominique Signataire", "secretary": "Camille Exemple"}
 
 
 def _convene(old: OldVersion, kind: str, day: date, name: str) -> tuple[int, list[int]]:
     """Convene a meeting with one item, and return its id and its voters."""
-    column = "committee_id" if REVISION == "0096" else "body_id"
+    column = "committee_id" if REVISION >= "0096" else "body_id"
     committee_id = old.read_value(f"SELECT {column} FROM meeting WHERE kind = '{kind}'")
     meeting_id = old.do(
         "save_meeting",
@@ -210,7 +210,7 @@ def correct_minutes(old: OldVersion) -> None:
     for meeting_id in (2, 3):
         old.do("correct", meeting_id)
         body = old.read_value(
-            f"SELECT body FROM {'meeting_' * (REVISION == '0096')}minutes WHERE meeting_id = {meeting_id}"
+            f"SELECT body FROM {'meeting_' * (REVISION >= '0096')}minutes WHERE meeting_id = {meeting_id}"
         )
         old.do("save_text", meeting_id, body, f"{body}\n\n{typed(f'correction {meeting_id}')}")
     finish_minutes(old, 2)

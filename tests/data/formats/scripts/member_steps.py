@@ -206,5 +206,7 @@ def erase_person(old: OldVersion) -> None:
 def illustrate_report(old: OldVersion) -> None:
     key = old.do("add_chapter", 2026)
     old.do("save_chapter", year=2026, key=key, title=typed("titre du chapitre"), text=typed("chapitre"))
+    if REVISION > "0096":
+        return
     old.do("add_photo", 2026, key, write_picture("photo du rapport"))
     old.do("set_photo_caption", old.read_value("SELECT max(id) FROM report_photo"), typed("légende"))

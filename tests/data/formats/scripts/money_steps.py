@@ -11,8 +11,8 @@ from old_version import REVISION, OldVersion
 from samples import make_pdf, typed
 from step_list import step
 
-DUES = "receivable" if REVISION == "0096" else "due"
-PAYMENTS = "ledger_transaction" if REVISION == "0096" else "payment"
+DUES = "receivable" if REVISION >= "0096" else "due"
+PAYMENTS = "ledger_transaction" if REVISION >= "0096" else "payment"
 LOCKED_UNTIL = date(2026, 6, 30)
 
 
@@ -39,7 +39,7 @@ def collect_dues(old: OldVersion) -> None:
     old.type_into("campaign", campaign_id, label=typed("campagne"))
 
     change = {"amount": "210.55", "reason": typed("motif du montant")}
-    if REVISION == "0096":
+    if REVISION >= "0096":
         old.do("save_enrolment", party_ids=[find_party(old, "Atelier Témoin")], year=2026, **change)
     else:
         old.do("Dues.adjust_due", **_read_due(old, "Atelier Témoin"), **change)
@@ -115,7 +115,7 @@ def import_statement(old: OldVersion) -> None:
 
 @step(since="0041")
 def keep_books(old: OldVersion, opened_on: date = date(2026, 2, 1)) -> None:
-    accounts = "account" if REVISION == "0096" else "bank_account"
+    accounts = "account" if REVISION >= "0096" else "bank_account"
     old.do("save_account", name=typed("compte"), kind="bank", opening_balance="250.25", opened_on=opened_on)
     old.do("Finance|Ledger.save_category", name=typed("catégorie"), kind="expense")
     category_id = old.read_value("SELECT max(id) FROM finance_category")

@@ -10,7 +10,7 @@ Step = Callable[[OldVersion], None]
 STEPS: list[Step] = []
 
 
-def step(since: str = "0004", until: str = "0096") -> Callable[[Step], Step]:
+def step(since: str = "0004", until: str = "9999") -> Callable[[Step], Step]:
     def register(function: Step) -> Step:
         if since <= REVISION <= until:
             STEPS.append(function)
