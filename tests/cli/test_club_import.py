@@ -2,12 +2,20 @@
 
 import json
 import re
+from contextlib import closing
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
 import pytest
 
+from secretariat import bootstrap
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.ledger.rules.invoice_tax import Taxation
 from tests.helpers.cli.runner import Run
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list
 
@@ -290,3 +298,21 @@ def test_newcomers_without_a_rate_are_not_imported_until_one_is_chosen(run: Run,
 
     assert "100,00" in run(*command, "--default-rate", "enfant").out
     assert run(*command).code == 0  # a known member keeps her rate
+
+
+@pytest.mark.parametrize(("tax", "debt"), [("included", "400,00"), ("excluded", "480,00")])
+def test_amounts_that_may_be_before_tax_are_imported_only_with_an_answer(
+    run: Run, tmp_path: Path, tax: str, debt: str
+) -> None:
+    file = tmp_path / "pole.secretariat"
+    with closing(bootstrap.new_association(file, Settings(actor="Marie"))) as app:
+        association = CreateAssociation(name="Pôle", member_kind=MemberKind.ORGANISATIONS)
+        InitialSetup(association, (Rate(name="PME", amount=Decimal(1200)),), taxation=Taxation.VAT).perform(app)
+    source = tmp_path / "liste.csv"
+    source.write_text("Raison sociale;Montant dû\nAlto Bois;400\n", encoding="utf-8")
+    command = ("--db", file, "members", "import", source, "--year", "2026")
+
+    unanswered = run(*command)
+    assert (unanswered.code, "--tax" in unanswered.err) == (1, True)
+    assert run(*command, "--tax", tax).code == 0
+    assert debt in run("--db", file, "debts").out

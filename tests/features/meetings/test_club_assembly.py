@@ -153,6 +153,16 @@ def test_a_script_cannot_finish_minutes_until_it_settles_the_unconfirmed_convoca
     assert "par courrier" not in read_rendered_minutes(app, meeting_id)
 
 
+def test_the_minutes_of_a_coming_meeting_are_refused_before_anything_is_asked(
+    app: Application, clock: FixedClock, families: Families
+) -> None:
+    meeting_id = hold_assembly_with_unconfirmed_letter(app, clock, families)
+    clock.instant -= timedelta(days=10)
+
+    with pytest.raises(UserError, match="pas encore eu lieu"):
+        app.minute_book.finish(meeting_id)
+
+
 @pytest.mark.parametrize("answer", [(1,), (None,)])
 def test_finishing_asks_when_unconfirmed_convocations_left(
     app: Application, clock: FixedClock, families: Families, answer: tuple[int | None]

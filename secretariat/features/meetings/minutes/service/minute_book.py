@@ -117,9 +117,10 @@ class MinuteBookService(FilingPackActions, MinutesMailingActions, MinuteBookVeri
 
             minutes = get_or_create_minutes(unit, meeting)
             minutes.closes = closes or minutes.closes
-            if minutes.kind is not MinutesKind.SHORT and not leaves_unsent:  # Notes name no convocation.
+            has_met = meeting.held_on <= today  # Otherwise it is refused below, and questions would be idle.
+            if has_met and minutes.kind is not MinutesKind.SHORT and not leaves_unsent:  # Notes name no convocation.
                 settle_unconfirmed_convocations(unit, meeting, today)
-            if meeting.kind in ASSEMBLIES:
+            if has_met and meeting.kind in ASSEMBLIES:
                 settle_departed_officers(unit, meeting.held_on, stay=departed_stay)
             if removes_empty_headings:
                 store_text(unit, meeting, minutes, remove_empty_headings(load_text(unit.session, meeting)))
