@@ -80,7 +80,7 @@ def test_an_error_in_a_thread_that_nobody_catches_is_a_failure(tmp_path: Path) -
 def test_a_module_that_is_missing_from_the_program_is_reported(tmp_path: Path) -> None:
     report = tmp_path / "report.txt"
     script = (
-        "import sys; sys.modules['psycopg'] = None; from secretariat.shell import selftest;"
+        "import sys; sys.modules['msal'] = None; from secretariat.shell import selftest;"
         "selftest.CHECKS = [each for each in selftest.CHECKS if each[0] == 'libraries']; selftest.main(sys.argv[1])"
     )
     assert _run_python("-c", script, str(report)) == FAILED

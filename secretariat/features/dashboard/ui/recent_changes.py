@@ -23,7 +23,6 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
-from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, SectionTitle
 
 
@@ -62,6 +61,6 @@ class RecentChangesCard(Panel):
         set_shown(undo, change.is_undoable and is_in_effect)
 
         icon = ThemedIcon("edit" if is_in_effect else "undo", "text2", 16)
-        holder = wrap_layout(row(icon, (ElidedLabel(change.sentence), 1), label(when, "small"), undo, spacing=8))
-        holder.setFixedHeight(28)
+        holder = wrap_layout(row(icon, (label(change.sentence, wrap=True), 1), label(when, "small"), undo, spacing=8))
+        holder.setMinimumHeight(28)
         return holder
