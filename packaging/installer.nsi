@@ -184,6 +184,10 @@ Function RemoveFormerLicences
     ${If} $2 != ""
       RMDir /r "$3\$2"
     ${EndIf}
+    ${WordReplace} "$1" "_" "." "+" $2 ; as in jaraco.context
+    ${If} $2 != ""
+      RMDir /r "$3\$2"
+    ${EndIf}
     FindNext $0 $1
   ${Loop}
   FindClose $0

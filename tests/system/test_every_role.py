@@ -29,6 +29,7 @@ _TRIED_OTHERWISE = {
     "dues/demo:leave_to_renew": "builds a demonstration, which has no users",
     "ledger/demo:create_demo_book": "builds a demonstration, which has no users",
     "members/demo:save_demo_members": "builds a demonstration, which has no users",
+    "annual_report/demo:write_demo_report": "builds a demonstration, which has no users",
     "annual_report/demo:write_report_to_approve": "builds a demonstration, which has no users",
 }
 
