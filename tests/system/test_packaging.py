@@ -171,8 +171,8 @@ def test_the_windows_version_has_three_numbers() -> None:
 
 def test_the_installer_deletes_whole_folders_only_under_names_that_no_user_gives() -> None:
     script = (ROOT / "packaging" / "installer.nsi").read_text("utf-8")
-    # The first two are the licences of a package, named with its version.
-    assert re.findall(r'RMDir /r "(.*)"', script) == [r"$3\$1", r"$3\$2", r"$INSTDIR\_internal"]
+    # The first three are the licences of a package, in each spelling of its name, and with its version.
+    assert re.findall(r'RMDir /r "(.*)"', script) == [r"$3\$1", r"$3\$2", r"$3\$2", r"$INSTDIR\_internal"]
     assert not re.search(r"Delete .*[*?]", script)
 
 
