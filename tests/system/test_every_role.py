@@ -26,6 +26,7 @@ _TRIED_OTHERWISE = {
     "db/undo:redo": "tried after each action",
     "association/export_service:write_archive": "changes no table; test_full_export.py checks who is refused",
     "privacy/erasure_repeating:repeat_erasure": "works on the closed copy of a restore, in which nobody has a role",
+    "committees/departed_officers:settle_before_certifying": "test_departed_directors.py checks who is refused",
     "dues/demo:leave_to_renew": "builds a demonstration, which has no users",
     "ledger/demo:create_demo_book": "builds a demonstration, which has no users",
     "members/demo:save_demo_members": "builds a demonstration, which has no users",

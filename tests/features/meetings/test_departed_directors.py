@@ -6,6 +6,8 @@ import pytest
 
 from secretariat.core.errors import UserError
 from secretariat.core.questions import answering_choices
+from secretariat.core.roles import Role
+from secretariat.db.errors import RoleError
 from secretariat.features.committees.board_rules import Seat
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.members.commands import ChangeState
@@ -62,6 +64,19 @@ def test_the_papers_for_the_prefecture_ask_about_a_departure_that_was_typed_late
     with pytest.raises(UserError, match="Étienne Abeille"):
         club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
     with answering_choices(lambda _question: (None,)):
+        club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
+
+    assert "Étienne" not in club.officers(club.day)
+
+
+def test_the_secretary_but_not_the_treasurer_may_say_that_he_leaves(club, tmp_path):
+    record_departure(club)
+
+    with answering_choices(lambda _question: (None,)):
+        club.app.store.role = Role.MONEY
+        with pytest.raises(RoleError):
+            club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
+        club.app.store.role = Role.SECRETARIAT
         club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
 
     assert "Étienne" not in club.officers(club.day)
