@@ -26,6 +26,7 @@ from secretariat.db.store import Store
 from secretariat.features.association.models import Association
 from secretariat.features.dues.ui.request_dues_dialogs import RequestDuesDialog
 from secretariat.features.members.models import Category, Party
+from secretariat.features.members.rules.sizes import SizeMeasure
 from secretariat.shell.ui.main_window import MainWindow
 from tests.helpers.services.dues_sample import COMPANIES, HONORARY, SCHOOLS, add_member
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -218,7 +219,7 @@ def correct_two_dues_from_headcounts(treasurer: Treasurer) -> None:
 
     for name, count in (("Caillou", "14"), ("Granit", "18")):
         treasurer.member_menu(name, "Modifier l’inscription")
-        treasurer.click(QApplication.activeModalWidget().headcount)
+        treasurer.click(QApplication.activeModalWidget().sizes[SizeMeasure.HEADCOUNT])
         treasurer.press("Ctrl+A")
         treasurer.user.type(count)
         treasurer.click("Enregistrer")
@@ -251,7 +252,7 @@ def correct_two_dues_from_headcounts(treasurer: Treasurer) -> None:
 
 
 def record_resignation_of_estive(treasurer: Treasurer) -> None:
-    """Record Estive's resignation: its 600 stay in every total without reminders. Caillou's 300 are now late."""
+    """Record Estive's resignation: its 600 stay in every total and reminder. Caillou's 300 are now late."""
     treasurer.advance_to(2026, 6, 30)
     treasurer.member_menu("Estive", "Départ ou changement d’état")
     treasurer.user.type("D")
@@ -259,7 +260,7 @@ def record_resignation_of_estive(treasurer: Treasurer) -> None:
     treasurer.assert_screens(
         home=[
             "Cotisations 2026 · 54 % · 2200 reçus sur 4050 · 1850 en retard",
-            "4 adhérents en retard à relancer · 1250 en retard · 2026",
+            "5 adhérents en retard à relancer · 1850 en retard · 2026",
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
@@ -267,7 +268,7 @@ def record_resignation_of_estive(treasurer: Treasurer) -> None:
         ],
         debts=[
             "5 adhérents doivent 1850",
-            "1250 (4) | 600 (1) | 0 (0)",
+            "1850 (5) | 0 (0) | 0 (0)",
             "Caillou 300 | Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
             "5 adhérents · dû 1850 · en retard 1850",
         ],
@@ -297,7 +298,7 @@ def call_2027_in_december(treasurer: Treasurer) -> None:
     treasurer.assert_screens(
         home=[
             "Cotisations 2027 · 8 % · 300 reçus sur 3680 · 3380 à recevoir",
-            "4 adhérents en retard à relancer · 1250 en retard · 2026",
+            "5 adhérents en retard à relancer · 1850 en retard · 2026",
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
@@ -305,7 +306,7 @@ def call_2027_in_december(treasurer: Treasurer) -> None:
         ],
         debts=[
             "8 adhérents doivent 5230",
-            "1250 (4) | 600 (1) | 3380 (7)",
+            "1850 (5) | 0 (0) | 3380 (7)",
             "Alizé 320 | Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 620 | Granit 340 | Lycée 310",
             "8 adhérents · dû 5230 · en retard 1850",
         ],
@@ -334,7 +335,7 @@ def deposit_two_december_cheques(treasurer: Treasurer) -> None:
     treasurer.assert_screens(
         home=[
             "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
-            "3 adhérents en retard à relancer · 950 en retard · 2026",
+            "4 adhérents en retard à relancer · 1550 en retard · 2026",
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | 300 | 600 | reste 150 | rien à payer",
@@ -342,7 +343,7 @@ def deposit_two_december_cheques(treasurer: Treasurer) -> None:
         ],
         debts=[
             "7 adhérents doivent 4610",
-            "950 (3) | 600 (1) | 3060 (6)",
+            "1550 (4) | 0 (0) | 3060 (6)",
             "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 320 | Granit 340 | Lycée 310",
             "7 adhérents · dû 4610 · en retard 1550",
         ],
@@ -373,7 +374,7 @@ def export_and_lock_2026(treasurer: Treasurer) -> None:
         bank=[BALANCES_AGREE, "Solde du relevé au 31 décembre · 5246 · Solde dans vos comptes au 31 décembre · 5246"],
         home=[
             "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
-            "2 adhérents en retard à relancer · 800 en retard · 2026",
+            "3 adhérents en retard à relancer · 1400 en retard · 2026",
         ],
         members=[
             "Cotisation 2027: 320 | 640 à recevoir | 940 au total | 1460 au total | 320 à recevoir | reste 340"
@@ -382,7 +383,7 @@ def export_and_lock_2026(treasurer: Treasurer) -> None:
         ],
         debts=[
             "7 adhérents doivent 4460",
-            "800 (2) | 600 (1) | 3060 (6)",
+            "1400 (3) | 0 (0) | 3060 (6)",
             "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 320 | Granit 340 | Lycée 160",
             "7 adhérents · dû 4460 · en retard 1400",
         ],
@@ -428,7 +429,7 @@ def match_bounced_december_cheque(treasurer: Treasurer) -> None:
         bank=[BALANCES_AGREE, "Solde du relevé au 14 janvier · 4946 · Solde dans vos comptes au 14 janvier · 4946"],
         home=[
             "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
-            "3 adhérents en retard à relancer · 1100 en retard · 2026",
+            "4 adhérents en retard à relancer · 1700 en retard · 2026",
         ],
         members=[
             "Cotisation 2027: 320 | 640 à recevoir | 940 au total | 1460 au total | 620 au total | reste 340"
@@ -437,7 +438,7 @@ def match_bounced_december_cheque(treasurer: Treasurer) -> None:
         ],
         debts=[
             "7 adhérents doivent 4760",
-            "1100 (3) | 600 (1) | 3060 (6)",
+            "1700 (4) | 0 (0) | 3060 (6)",
             "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 620 | Granit 340 | Lycée 160",
             "7 adhérents · dû 4760 · en retard 1700",
         ],
