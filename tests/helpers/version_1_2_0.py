@@ -75,10 +75,16 @@ def restore_dump(server: str, *statements: str, archive: Path = _FOLDER / "clust
 
 
 def load_minute_book_papers(name: Demonstration | Literal["minutes", "sittings"]) -> dict[str, str]:
-    """Load what ``read_papers`` gave with 1.2.0. Its Word copies said under their title what is now in their footer."""
+    """Load what ``read_papers`` gave with 1.2.0, apart from two changes of wording.
+
+    Its Word copies said under their title what is now in their footer. Its extracts of notes called them minutes, in a
+    title that they repeated.
+    """
     archive = _FOLDER / ("sittings-papers.json.xz" if name == "sittings" else "minute-book-papers.json.xz")
     notice = r"Copie du (procès-verbal|compte rendu)\. [^.]+\. | \(version \d\)"
     papers = json.loads(lzma.decompress(archive.read_bytes()))[name]
+    title = r"Extrait du procès-verbal (.+?) Extrait du procès-verbal .+?, tenue le [^.]+\.(?= .* Compte rendu \d{4}-)"
+    papers = {key: re.sub(title, r"Extrait du compte rendu \1", text) for key, text in papers.items()}
     return {key: re.sub(notice, "", text) if key.startswith("copy") else text for key, text in papers.items()}
 
 

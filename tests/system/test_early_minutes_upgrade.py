@@ -162,7 +162,7 @@ def test_early_minutes_offer_their_pdf_and_erratum_but_no_extract_or_word_copy(
     app = open_early(name)
     (version,) = app.minute_book.approval(meeting_id).documents
 
-    files = dict(app.minute_book.build_filing_pack(meeting_id).files)
+    files = dict(app.minute_book.build_filing_pack(meeting_id, departed_stay=True).files)
 
     assert sha256(print_minutes(app, meeting_id)).hexdigest() == version.pdf_digest
     assert {version.pdf_digest, version.errata[0].pdf_digest} <= {sha256(pdf).hexdigest() for pdf in files.values()}

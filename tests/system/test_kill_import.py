@@ -131,10 +131,12 @@ def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(
     import_bank_lines(app, *(line.replace("/2027", "/2026").replace("COT", "") for line in (BRUME, CAILLOU)))
     app.store.close()
 
-    # In place of the import, the child accepts the bank lines, and each row that it adds counts as a step.
+    # In place of the import, the child accepts the bank lines, and each addition of rows counts as a step.
     accept = (
         "add = unit_of_work.WriteUnit.add;"
         "unit_of_work.WriteUnit.add = lambda unit, row: (add(unit, row), tick())[0];"
+        "add_all = unit_of_work.WriteUnit.add_all;"
+        "unit_of_work.WriteUnit.add_all = lambda unit, rows: (add_all(unit, rows), rows and tick())[0];"
         "from tests.helpers.services.bank_sample import accept_first_proposals;"
         "accept_first_proposals(app, *app.service(BankService).unmatched_lines())"
     )

@@ -75,6 +75,7 @@ import secretariat.net.microsoft_sign_in
 import secretariat.pdf.archive_metadata
 import secretariat.pdf.atomic_file_output
 import secretariat.pdf.enclosures
+import secretariat.shell.cli.creation_commands
 import secretariat.shell.selftest
 import secretariat.shell.ui.new_key_dialog
 import secretariat.ui.design_tokens
@@ -134,6 +135,7 @@ OPENERS = {
     secretariat.features.charters.signatory_export: "a new file, made by replacing",
     secretariat.features.privacy.access_request: "a new file, made by replacing",
     secretariat.core.search_vocabulary: "the synonyms of the program",
+    secretariat.shell.cli.creation_commands: "the sample PDFs of the demonstration",
     secretariat.shell.selftest: "files of its own",
     secretariat.db.backups.backup: "the notes beside backups",
     secretariat.db.action_log: "the logs of the actions seen on this computer",
