@@ -47,3 +47,21 @@ def test_a_new_activity_can_be_a_supplement(qtbot: QtBot, app_theme: Theme, app:
     member_imports.run(app, ImportMembers(source=source, mapping=source.mapping, answers=answers))
 
     assert [(item.name, item.amount) for item in app.dues.activities() if item.is_supplement] == [("Extérieur", 10)]
+
+
+def test_a_rate_that_a_household_may_pay_once_waits_for_the_answer(
+    qtbot: QtBot, app_theme: Theme, app: Application
+) -> None:
+    FamilyClub(app)
+    source = app.imports.read_source("Nom;Prénom;Tarif;Montant dû\nFaure;Tom;Binôme;310\nPetit;Zoé;Binôme;\n".encode())
+    panel = ImportRateQuestions()
+    qtbot.addWidget(panel)
+    panel.show_questions(member_imports.preview(app, source), source)
+    (row,) = panel.rows
+    assert "par personne ou par famille" in panel.focus_problem()
+    assert not panel.answers()
+
+    row.payer.setCurrentText("par famille")
+
+    assert not panel.focus_problem()
+    assert [(rate.amount, rate.is_per_household) for rate in panel.answers().values()] == [(310, True)]
