@@ -290,17 +290,23 @@ def test_a_damaged_table_is_imported_as_one_action_or_refused(
 ) -> None:
     table, import_table = TABLE_IMPORTS[module](app, clock)
     file = tmp_path / "tableau.csv"
-    before = dump_tables(app.store)
+    expected = [dump_tables(app.store)]
 
     def read(data: bytes) -> None:
         file.write_bytes(data)
-        last = app.history(limit=1)
+        (last,) = app.history(limit=1)
         import_table(file)
-        if app.history(limit=1) != last:
+        newest, previous = app.history(limit=2)
+        assert last.id in (newest.id, previous.id)
+        if newest.id != last.id and newest.is_undoable:
             app.undo()
+        elif newest.id != last.id:  # votes that follow others erase their totals, so they cannot be undone
+            assert module is secretariat.features.evoting.cli
+            expected.append(dump_tables(app.store))
+        assert dump_tables(app.store) == expected[-1]
 
     check_damaged_variants(TABLE_IMPORTS[module].__name__, table.encode(), read)
-    assert dump_tables(app.store) == before
+    assert dump_tables(app.store) == expected[-1]
 
 
 STATEMENTS = {

@@ -18,6 +18,7 @@ from secretariat.db.backups.verified_copy import copy_database
 from secretariat.db.checksum import ChecksumStatus, invalidate_checksum, verify_checksum, write_checksum
 from secretariat.db.store import Store
 from secretariat.db.table_copy import copy_tables
+from secretariat.db.unchecked_numbers import UNCHECKED_MARKS
 from secretariat.features.gifts.models import TaxReceipt
 from secretariat.features.invoices.commands import CreditInvoice
 from secretariat.features.invoices.service import InvoicesService
@@ -186,7 +187,8 @@ def test_every_lost_counter_is_raised_past_the_numbers_in_the_file(demo: Path, t
     # « signed » is only a lock; the numbers of members and labels are compared with the file when they are given.
     numbering = {name: rank for name, rank in expected.items() if not name.startswith(("signed", "member", "label"))}
     assert {"PAI", "COT", "meeting", "decision", "register"} <= {name.partition("-")[0] for name in numbering}
-    assert read_counters(demo) == numbering
+    marks = dict.fromkeys(UNCHECKED_MARKS.values(), 2) if way == "repair" else {}  # unreadable counters leave a doubt
+    assert read_counters(demo) == numbering | marks
 
 
 def test_a_repair_that_takes_the_counters_from_a_backup_skips_the_numbers_in_the_file(file: Path) -> None:

@@ -72,7 +72,7 @@ def test_altered_file_shows_a_banner_whose_button_repairs_it(
     assert not window.findChildren(AlteredFileBanner)
 
 
-REPAIRED = RepairResult(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None, skipped=SkippedNumbers({}, True))
+REPAIRED = RepairResult(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None, skipped=SkippedNumbers({}))
 
 
 def test_repair_summary_counts_unverified_rows() -> None:
