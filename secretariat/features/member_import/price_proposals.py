@@ -15,6 +15,7 @@ from secretariat.features.member_import.rate_keys import build_rate_key
 from secretariat.features.member_import.rows import RateQuestion
 
 _MIN_SECTION_SHARE = 0.7  # of the lines that must have the usual price of their section
+_PRICE_ROLES = (ColumnRole.AMOUNT_DUE, ColumnRole.PRICE, ColumnRole.FEE)
 _HOUSEHOLD_NAME = re.compile(r"\b(couple|duo|famil|foyer|household)")
 
 
@@ -65,6 +66,7 @@ class PriceProposals:
         self._lines: list[PricedLine] = []
         self._discounted_lines: list[PricedLine] = []
         self._has_fee: dict[tuple[str, frozenset[int]], list[bool]] = defaultdict(list)  # by rate and family
+        self._free_counts: Counter[str] = Counter()  # of the lines that state 0, by rate
         self._has_amount: dict[tuple[str, frozenset[int]], list[bool]] = defaultdict(list)
 
     def add_line(
@@ -113,6 +115,8 @@ class PriceProposals:
         self._has_fee[rate_key, family].append(bool(amounts[ColumnRole.FEE]))
         has_amount = bool(total or amounts[ColumnRole.PRICE] or amounts[ColumnRole.FEE])
         self._has_amount[rate_key, family].append(has_amount and not repeats_amounts)
+        price_cells = (cells[position] for position, role in self._roles.items() if role in _PRICE_ROLES)
+        self._free_counts[rate_key] += not has_amount and 0 in map(sum_cell, price_cells)
 
         # What has no column of its own is the price of the remaining items.
         rest = amounts[ColumnRole.PRICE]
@@ -171,5 +175,7 @@ class PriceProposals:
             return False
 
         is_named = bool(_HOUSEHOLD_NAME.search(normalize(name)))
+        if not is_named:  # a line that states 0 owes nothing, whoever pays the rate
+            blank_count -= self._free_counts[rate_key]
         has_one_for_two = blank_count > sum(counts) / 2 > 0
         return is_named if is_named == has_one_for_two else None

@@ -35,6 +35,7 @@ def preview(app: Application, lines: str, answers: ImportAnswers | None = None) 
         ("Blin;Luc;Couple;155\nBlin;Eve;Couple;155\n", False),
         ("Blin;Luc;Couple;155\nBlin;Eve;Couple;155\nSol;Léa;Couple;\nSol;Max;Couple;\n", False),
         ("Blin;Luc;Enfant;90\nBlin;Eve;Enfant;90\n", False),
+        ("Blin;Luc;Dirigeant;30\nSol;Léa;Dirigeant;0\n", False),
         ("Blin;Luc;Enfant;90\nBlin;Eve;Enfant;\n", None),
         (PARTNERS.replace("Couple", "2 personnes"), None),
         ("Blin;Luc;Famille;\nBlin;Eve;Famille;\n", None),
