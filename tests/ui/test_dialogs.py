@@ -13,7 +13,9 @@ from shiboken6 import isValid
 
 from secretariat.core.encryption import EncryptionKey
 from secretariat.core.questions import ActionQuestion, ChoiceQuestion
+from secretariat.core.rich_text import MarkdownRun
 from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
+from secretariat.core.text_pictures import PictureWidth
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.sharing.missing_actions import MissingActionsReport
 from secretariat.features.bank.reading.fields import STATEMENT_FIELDS
@@ -23,6 +25,8 @@ from secretariat.features.classes.service import ClassService
 from secretariat.features.classes.ui.printing import TeacherListPreview
 from secretariat.features.classes.ui.pupil_dialog import NewPupilDialog
 from secretariat.features.classes.ui.waiting_dialog import WaitingListDialog, open_waiting_dialog
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.committees.ui.shared.board_dialog import BoardDialog, open_board_dialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment, SaveEnrolment
 from secretariat.features.dues.routes import CallMissingDuesRoute, EnrolmentSheetsRoute, NewCampaignRoute
@@ -61,6 +65,7 @@ from secretariat.features.mail.ui.shared.message_list_dialog import MessageListD
 from secretariat.features.meetings.minutes.book_rows import FilingPack
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.ui.ballot_dialog import BallotDialog
+from secretariat.features.meetings.ui.elected_board_dialog import ElectedBoardDialog
 from secretariat.features.meetings.ui.extract_dialog import ExtractDialog
 from secretariat.features.meetings.ui.minutes.approve_dialog import ApproveDialog
 from secretariat.features.meetings.ui.minutes.finish_dialog import FinishDialog
@@ -69,6 +74,7 @@ from secretariat.features.meetings.ui.second_meeting_dialog import SecondMeeting
 from secretariat.features.meetings.ui.statutes.statutes_dialog import StatutesDialog
 from secretariat.features.meetings.ui.stay_dialog import StayDialog
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
+from secretariat.features.meetings.voting.commands import RecordElection, StatedCandidate
 from secretariat.features.member_import.ui.shared.import_wizard import MemberImportWizard
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
@@ -106,6 +112,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.dialogs.password_dialog import PasswordDialog
 from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
 from secretariat.ui.pdf_output import PrintPreview
+from secretariat.ui.widgets.rich_text_dialogs import RichTextLinkDialog, RichTextPictureDialog
 from tests.helpers.discovery import (
     UI,
     find_subclasses,
@@ -160,6 +167,16 @@ def on_class(text: str) -> Callable[[MainWindow], None]:
         next(button for button in page.inspector.buttons if button.text() == text).click()
 
     return click
+
+
+def open_elected_board(page: Any, _detail: Any) -> None:
+    """Show the table on which the election of a treasurer would end, at a meeting whose minutes are a draft."""
+    meeting = next(row for row in page.app.meetings.meetings() if row.minutes_state == "draft")
+    treasurer = StatedCandidate(
+        person=page.app.committees.mandates()[-1].person_id, offices=(MandateFunction.TREASURER,)
+    )
+    election = RecordElection(meeting_id=meeting.id, committee_id=CommitteeKind.BUREAU, candidates=(treasurer,))
+    ElectedBoardDialog(page.context, page, page.app.voting.preview_board(election), print).open()
 
 
 def open_waiting_list(window: MainWindow) -> None:
@@ -354,6 +371,12 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     RequestMissingDuesDialog: lambda window: window.go_to(CallMissingDuesRoute()),
     ExtractDialog: on_meeting(lambda page, detail: page.record_actions.print_actions.open_extract_dialog(detail)),
     BallotDialog: on_meeting(lambda page, detail: page.record_actions.edit_election(detail.agenda[-1])),
+    BoardDialog: lambda window: open_board_dialog(window.page("meetings")),
+    ElectedBoardDialog: on_meeting(open_elected_board),
+    RichTextLinkDialog: opened_by(lambda window: RichTextLinkDialog(window, "https://asso.example", asks_text=True)),
+    RichTextPictureDialog: opened_by(
+        lambda window: RichTextPictureDialog(window, MarkdownRun("Le gala", image="gala", width=PictureWidth.MEDIUM))
+    ),
     VoteImportDialog: on_meeting(
         lambda page, detail: VoteImportDialog(
             page,

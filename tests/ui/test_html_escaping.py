@@ -52,7 +52,7 @@ MARKUP = '<img src="{picture}"> <b> & '
 INTERPRETED_COLUMN = re.compile(
     r"(journal_\w+|counter|statute_parameter|seal|signed_document)\.\w+|meeting\.reference"
     r"|\w+\.(\w*(digest|key|kind|_ids|_table)|time_zone|currency|country|territory|departements?|media_type|fraction"
-    r"|email|address|phone|iban|bic|siret|rna|ape|postcode|number|uid|seat|workstation|written_in|paper|layout)"
+    r"|email|address|phone|iban|bic|siret|rna|ape|postcode|number|uid|seat|workstation|written_in|paper|layout|colour)"
 )
 
 

@@ -666,7 +666,8 @@ def test_attachments_too_heavy_for_microsoft_block_sending(
     (tmp_path / "plan.docx").write_bytes(bytes(2_500_000))
     composer.attach_file(tmp_path / "plan.docx")
     user.wait(200)
-    assert "Microsoft" in composer.foot.send.toolTip()
+    assert "n’accepte que 2\u00a0Mo" in composer.foot.send.toolTip()
+    assert "plan.docx" in composer.foot.send.toolTip()
     assert not composer.foot.send.isEnabled()
 
     # The limit does not apply to e-mails saved as drafts.
