@@ -15,6 +15,7 @@ from secretariat.features.ledger.rules.kinds import ZERO
 def read_draft(form: PaymentForm) -> Draft:
     """Return the form's input. A suggested amount is left out, since the debts may change."""
     income = form.income
+    others = [line for line in form.others if not line.is_blank]
     return {
         **{key: control.text() for key, control in _get_text_fields(form).items()},
         "payer": _read_name(form.name),
@@ -23,7 +24,8 @@ def read_draft(form: PaymentForm) -> Draft:
         "means_id": form.method.account_id(),
         "account_id": form.account.value(),
         "ticks": list(form.debts.get_choices().items()),
-        "others": [[_read_name(line.name), line.part.text()] for line in form.others if not line.is_blank],
+        "others": [[_read_name(line.name), line.part.text()] for line in others],
+        "proposed_parts": [index for index, line in enumerate(others) if line.name.choice and not line.is_part_typed],
         "cheques": [[line.amount.text(), line.number.text(), line.day.text()] for line in form.cheques.lines],
         "are_cheques_even": form.cheques.is_even,
         "has_income": not income.isHidden(),
@@ -57,10 +59,12 @@ def restore_draft(form: PaymentForm, saved: Draft) -> None:
 
 
 def _restore_lines(form: PaymentForm, draft: Draft) -> None:
-    for name, part in draft["others"]:
+    for index, (name, part) in enumerate(draft["others"]):
         other = form.add_other_line()
         _restore_name(other.name, name)
         other.part.setText(part)
+        if index in draft["proposed_parts"]:  # unlike a typed part, it follows later corrections
+            other.propose_part(other.part.value() or ZERO)
 
     for amount, number, day in draft["cheques"]:
         form.cheques.add(Cheque(ZERO, number, None))
