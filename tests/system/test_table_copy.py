@@ -108,7 +108,7 @@ def test_the_demonstration_goes_to_a_server_and_back_unchanged(run: Any, demo: P
         (cents,) = connection.execute("SELECT sum(amount) FROM ledger_transaction").fetchone()
     assert report["tables"]["ledger_transaction"] == {
         "rows": len(original["ledger_transaction"]),
-        "totals": {"amount": f"{cents / 100:.2f}"},
+        "totals": {"amount": f"{cents / 100:.2f}", "counted_balance": "0.00"},
     }
 
     # The three copies then behave alike, and none reuses the id.
@@ -299,7 +299,7 @@ def test_a_server_is_backed_up_once_a_day_if_it_changed(
     write_action(app, 2)
     clock.instant += timedelta(hours=1)
     manager.back_up_if_due()
-    assert len(manager.list_local()) == len(manager.list_mirrored()) == 2
+    assert (len(manager.list_local()), len(manager.list_mirrored())) == (2, 1)  # a new stick gets only the present data
     assert manager.status().mirrored_at == manager.status().created_at == clock.now() - timedelta(hours=1)
     app.close()
 

@@ -148,7 +148,8 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     assert sum(due.amount for due in dues) == Decimal("3785.70")
     assert sum(due.received for due in dues) == Decimal("2706.30")
     assert (len(debts), sum(debts)) == (13, Decimal("1079.40"))
-    assert discounts == {Discount(percent=size, year=2026): count for size, count in ((10, 6), (50, 2), (100, 2))}
+    sums_off = {"7.80": 1, "8.60": 2, "9.40": 2, "10.10": 1, "61": 2, "28.80": 2}  # 10 %, a half, or the whole rate
+    assert discounts == {Discount(amount=Decimal(off), year=2026): count for off, count in sums_off.items()}
     assert len(clicks) == 6
 
 

@@ -130,6 +130,8 @@ def test_enter_tab_and_save_shortcuts_work_as_in_every_form(book: BookDriver) ->
     book.user.type("90")
     form.focus(form.name)
     book.user.press("Return")
+    assert form.amount.hasFocus()
+    book.user.press("Return")
     assert form.number.hasFocus()
     book.user.press("Return")
     assert form.number.hasFocus()
