@@ -65,11 +65,13 @@ class EventForm(FormWidget):
 
         required_message = _("This field is required: fill it in.")
         self.kind = ComboField()
-        self.group = ComboField(parent=self)
-        self.group.setVisible(has_groups)
+        self.group = ComboField()
         self.add("kind", pgettext("event", "Kind"), self.kind, 4 if has_groups else 6, missing=required_message)
         if has_groups:
             self.add("committee_id", _("Club or commission"), self.group, 4)
+        else:
+            self.group.setParent(self)  # not earlier, since Tab goes through fields as they got their parent
+            self.group.hide()
         self.add("mode", _("Attendance mode"), EnumField(EventMode, event_text.MODES), 4 if has_groups else 6)
 
         self.activity = ComboField()
