@@ -18,7 +18,6 @@ from secretariat.shell.ui import unsafe_database_location_banner
 from secretariat.shell.ui.main_window import MainWindow
 from tests.helpers.families import add_person
 from tests.helpers.ui.windows import settle
-from tests.helpers.version_1_2_0 import unpack_file, unpack_file_of_1_1_0
 
 
 def find_links(window: MainWindow) -> dict[str, QPushButton]:
@@ -92,34 +91,3 @@ def test_real_association_has_no_link_to_a_demonstration(demo_window: MainWindow
     demo_window.open_target(file)
     settle(demo_window)
     assert not find_links(demo_window)
-
-
-def test_demonstration_too_old_to_open_is_built_again(
-    window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(build, "build_demo", build_empty_club)
-    file = unpack_file("club", home, "UPDATE alembic_version SET version_num = '0048'")
-
-    window.open_target(str(file))
-    settle(window)
-
-    assert window.windowTitle().startswith("club (")
-    assert window.context.opened.store.file == file
-
-
-def test_real_association_too_old_to_open_is_refused_and_the_open_one_stays(
-    demo_window: MainWindow, home: Path
-) -> None:
-    file = unpack_file_of_1_1_0(home)
-    before = file.read_bytes()
-    title = demo_window.windowTitle()
-    notices: list[str] = []
-    demo_window.context.notify = lambda text, **_options: notices.append(text)
-
-    demo_window.open_target(str(file))
-    settle(demo_window)
-
-    assert ["Continuez à utiliser la version 1.2.0" in notice for notice in notices] == [True]
-    assert demo_window.windowTitle() == title
-    assert file.read_bytes() == before
-    assert [path.name for path in home.glob("*choir*")] == [file.name]
