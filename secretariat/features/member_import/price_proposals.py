@@ -116,7 +116,7 @@ class PriceProposals:
         has_amount = bool(total or amounts[ColumnRole.PRICE] or amounts[ColumnRole.FEE])
         self._has_amount[rate_key, family].append(has_amount and not repeats_amounts)
         price_cells = (cells[position] for position, role in self._roles.items() if role in _PRICE_ROLES)
-        self._free_counts[rate_key] += not has_amount and 0 in map(sum_cell, price_cells)
+        self._free_counts[rate_key] += not has_amount and any(sum_cell(cell) == 0 for cell in price_cells)
 
         # What has no column of its own is the price of the remaining items.
         rest = amounts[ColumnRole.PRICE]
