@@ -25,7 +25,6 @@ from PySide6.QtWidgets import (
 )
 from sqlalchemy import String, Text
 
-import secretariat.features.mail.ui.composer.email_body_view
 import secretariat.shell.ui.help_reader
 import secretariat.shell.ui.main_window_menus
 import secretariat.shell.ui.missing_actions_dialog
@@ -221,7 +220,6 @@ def test_only_the_listed_screens_write_html() -> None:
     """Painted widgets build their own tooltips, which the walk through the screens does not reach."""
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
     assert find_modules(markup, UI) == {
-        secretariat.features.mail.ui.composer.email_body_view,  # reads its own marks of bold
         secretariat.shell.ui.help_reader,  # gives the guide to a browser of HTML
         secretariat.shell.ui.missing_actions_dialog,  # gives escaped text to a browser of HTML
     }
