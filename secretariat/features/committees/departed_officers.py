@@ -40,14 +40,14 @@ def settle_departed_officers(unit: WriteUnit, day: date, *, stay: bool | None = 
 def ask_about_leaving_officers(unit: WriteUnit, leavers: MemberDepartures) -> None:
     """Ask whether the officers among those whom an action makes leave stay. Without an answer, papers ask later."""
     today = load_today(unit)
-    departures = [
-        (row, reason)
-        for row, reason in _load_unsettled_departures(unit.session, today)
-        if not leavers.members.isdisjoint((row.person_id, row.organisation_id))
-        or (row.person_id, row.organisation_id) in leavers.contacts
-    ]
-    if stays_by_person := _ask_who_stays(departures, leavers.on):
-        _write_answers(unit, departures, stays_by_person, confirmed_on=today, ended_on=leavers.on)
+    by_day: dict[date, _Departures] = {}
+    for row, reason in _load_unsettled_departures(unit.session, today):
+        if day := leavers.find_day(row.person_id, row.organisation_id):
+            by_day.setdefault(day, []).append((row, reason))
+
+    for day, departures in sorted(by_day.items()):
+        if stays_by_person := _ask_who_stays(departures, day):
+            _write_answers(unit, departures, stays_by_person, confirmed_on=today, ended_on=day)
 
 
 def _write_answers(

@@ -108,3 +108,13 @@ def test_undoing_the_departure_gives_the_seat_back(club):
         club.app.undo()
 
     assert "Étienne" in club.officers()
+
+
+def test_officers_who_leave_in_one_action_each_leave_office_on_their_own_day(club):
+    days = {club.etienne: club.left_on + timedelta(days=2), club.denise: club.left_on + timedelta(days=10)}
+    with answering_choices(lambda question: (None,) * len(question.fields)):
+        club.app.members.change_state(
+            *(ChangeState(party_id=id_, state=State.RESIGNED, since=day) for id_, day in days.items())
+        )
+
+    assert {row.person_id: row.ended_on for row in club.app.committees.mandates() if row.ended_on} == days

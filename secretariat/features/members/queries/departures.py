@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date
 
 from sqlalchemy import select
@@ -19,6 +20,12 @@ class MemberDepartures(Struct, frozen=True, kw_only=True):
     on: date
     members: frozenset[int]
     contacts: frozenset[tuple[int, int]]
+    days: Mapping[tuple[int, int | None], date]  # of each contact, and of each member as (party id, None)
+
+    def find_day(self, person_id: int, organisation_id: int | None) -> date | None:
+        """Return the first day on which a person, her job at an organisation or that organisation leaves, if any."""
+        keys = ((person_id, None), (person_id, organisation_id), (organisation_id or person_id, None))
+        return min((self.days[key] for key in keys if key in self.days), default=None)
 
 
 def find_departures(unit: WriteUnit, *extra_states: State) -> MemberDepartures | None:
@@ -40,13 +47,14 @@ def find_departures(unit: WriteUnit, *extra_states: State) -> MemberDepartures |
     changed_contacts = unit.find_changed_rows(Contact, "until")
     ended_contacts = [unit.get(Contact, id_) for id_, (_before, after) in changed_contacts.items() if after["until"]]
 
-    dates = [state.since for state in states]
-    dates += [contact.until for contact in ended_contacts if contact.until is not None]
-    if not dates:
+    days: dict[tuple[int, int | None], date] = {(state.party_id, None): state.since for state in states}
+    days.update({(row.person_id, row.organisation_id): row.until for row in ended_contacts if row.until is not None})
+    if not days:
         return None
 
     return MemberDepartures(
-        on=min(dates),
+        on=min(days.values()),
+        days=days,
         members=frozenset(state.party_id for state in states),
         contacts=frozenset((contact.person_id, contact.organisation_id) for contact in ended_contacts),
     )
